@@ -4,7 +4,7 @@ terraform {
   required_providers {
     aws = {
       source  = "hashicorp/aws"
-      version = ">= 5.0"
+      version = ">= 5.30"
     }
   }
 }
@@ -14,7 +14,10 @@ provider "aws" {
 }
 
 locals {
-  subnets = sort(data.aws_subnets.default.ids)
+  # Not every zone has every instance type, or a default subnet.
+  subnet_of = { for subnet in data.aws_subnet.default : subnet.availability_zone => subnet.id }
+  zones     = sort(setintersection(keys(local.subnet_of), values(data.aws_ec2_instance_type_offerings.zones)[*].locations...))
+  subnets   = [for zone in local.zones : local.subnet_of[zone]]
 
   tags = {
     "kubernetes.io/cluster/${var.cluster_name}" = "shared"
@@ -37,8 +40,21 @@ data "aws_subnets" "default" {
   }
 }
 
-data "aws_subnet" "worker" {
-  id = local.subnets[0]
+data "aws_subnet" "default" {
+  for_each = toset(data.aws_subnets.default.ids)
+
+  id = each.key
+}
+
+data "aws_ec2_instance_type_offerings" "zones" {
+  for_each = toset([var.control_plane_type, var.worker_type])
+
+  location_type = "availability-zone"
+
+  filter {
+    name   = "instance-type"
+    values = [each.key]
+  }
 }
 
 data "aws_ami" "ubuntu" {
@@ -56,46 +72,49 @@ resource "aws_key_pair" "operator" {
   public_key = file(pathexpand(var.ssh_public_key_file))
 }
 
+# The cloud controller manager adds a rule for each Service of type LoadBalancer. Rules inside this block would remove those.
 resource "aws_security_group" "nodes" {
   name        = "${var.cluster_name}-nodes"
   description = "Nodes of ${var.cluster_name}"
   vpc_id      = data.aws_vpc.default.id
   tags        = local.tags
-
-  ingress {
-    description = "SSH"
-    from_port   = var.ssh_port
-    to_port     = var.ssh_port
-    protocol    = "tcp"
-    cidr_blocks = [var.ssh_cidr]
-  }
-
-  ingress {
-    description = "API server"
-    from_port   = 6443
-    to_port     = 6443
-    protocol    = "tcp"
-    cidr_blocks = ["0.0.0.0/0"]
-  }
-
-  ingress {
-    description = "Between the nodes"
-    from_port   = 0
-    to_port     = 0
-    protocol    = "-1"
-    self        = true
-  }
-
-  egress {
-    from_port   = 0
-    to_port     = 0
-    protocol    = "-1"
-    cidr_blocks = ["0.0.0.0/0"]
-  }
 }
 
+resource "aws_vpc_security_group_ingress_rule" "ssh" {
+  description       = "SSH"
+  security_group_id = aws_security_group.nodes.id
+  ip_protocol       = "tcp"
+  from_port         = var.ssh_port
+  to_port           = var.ssh_port
+  cidr_ipv4         = var.ssh_cidr
+}
+
+resource "aws_vpc_security_group_ingress_rule" "api" {
+  description       = "API server, from the load balancer"
+  security_group_id = aws_security_group.nodes.id
+  ip_protocol       = "tcp"
+  from_port         = 6443
+  to_port           = 6443
+  cidr_ipv4         = data.aws_vpc.default.cidr_block
+}
+
+resource "aws_vpc_security_group_ingress_rule" "nodes" {
+  security_group_id            = aws_security_group.nodes.id
+  ip_protocol                  = "-1"
+  referenced_security_group_id = aws_security_group.nodes.id
+}
+
+resource "aws_vpc_security_group_egress_rule" "all" {
+  security_group_id = aws_security_group.nodes.id
+  ip_protocol       = "-1"
+  cidr_ipv4         = "0.0.0.0/0"
+}
+
+# Every pod can use the role of its node, so the role of worker nodes has no policy.
 resource "aws_iam_role" "node" {
-  name = "${var.cluster_name}-node"
+  for_each = toset(["control-plane", "worker"])
+
+  name = "${var.cluster_name}-${each.key}"
 
   assume_role_policy = jsonencode({
     Version = "2012-10-17"
@@ -109,7 +128,7 @@ resource "aws_iam_role" "node" {
 
 resource "aws_iam_role_policy" "cloud_provider" {
   name = "${var.cluster_name}-cloud-provider"
-  role = aws_iam_role.node.id
+  role = aws_iam_role.node["control-plane"].id
 
   policy = jsonencode({
     Version = "2012-10-17"
@@ -122,8 +141,10 @@ resource "aws_iam_role_policy" "cloud_provider" {
 }
 
 resource "aws_iam_instance_profile" "node" {
-  name = "${var.cluster_name}-node"
-  role = aws_iam_role.node.name
+  for_each = aws_iam_role.node
+
+  name = each.value.name
+  role = each.value.name
 }
 
 resource "aws_instance" "control_plane" {
@@ -131,11 +152,18 @@ resource "aws_instance" "control_plane" {
 
   ami                         = data.aws_ami.ubuntu.id
   instance_type               = var.control_plane_type
-  iam_instance_profile        = aws_iam_instance_profile.node.name
+  iam_instance_profile        = aws_iam_instance_profile.node["control-plane"].name
   key_name                    = aws_key_pair.operator.key_name
   vpc_security_group_ids      = [aws_security_group.nodes.id]
   subnet_id                   = local.subnets[count.index % length(local.subnets)]
   associate_public_ip_address = true
+
+  # The EBS controller reads the instance profile from the pod network, which is up to three hops away.
+  metadata_options {
+    http_endpoint               = "enabled"
+    http_tokens                 = "required"
+    http_put_response_hop_limit = 3
+  }
 
   root_block_device {
     volume_type = "gp3"
@@ -145,8 +173,9 @@ resource "aws_instance" "control_plane" {
 
   tags = merge(local.tags, { Name = "${var.cluster_name}-cp-${count.index + 1}" })
 
+  # A change of these would replace all control planes at once.
   lifecycle {
-    ignore_changes = [ami]
+    ignore_changes = [ami, subnet_id]
   }
 }
 
@@ -155,6 +184,9 @@ resource "aws_lb" "api" {
   load_balancer_type = "network"
   subnets            = local.subnets
   tags               = local.tags
+
+  # Without this, each of the balancer's addresses has only the control plane in its own zone.
+  enable_cross_zone_load_balancing = true
 }
 
 resource "aws_lb_target_group" "api" {
@@ -165,6 +197,21 @@ resource "aws_lb_target_group" "api" {
 
   # A control plane reaches itself through the balancer, too.
   preserve_client_ip = false
+
+  # apiEndpoint.shutdownDelaySeconds must be longer than this check needs to fail.
+  health_check {
+    protocol            = "HTTPS"
+    path                = "/readyz"
+    interval            = 5
+    timeout             = 4
+    healthy_threshold   = 2
+    unhealthy_threshold = 2
+  }
+
+  # An API server that is shutting down finishes its open requests.
+  target_health_state {
+    enable_unhealthy_connection_termination = false
+  }
 }
 
 resource "aws_lb_target_group_attachment" "api" {

@@ -40,9 +40,9 @@ output "kubeone_workers" {
         }
         cloudProviderSpec = {
           region             = var.region
-          availabilityZone   = data.aws_subnet.worker.availability_zone
+          availabilityZone   = local.zones[0]
           ami                = data.aws_ami.ubuntu.id
-          instanceProfile    = aws_iam_instance_profile.node.name
+          instanceProfile    = aws_iam_instance_profile.node["worker"].name
           instanceType       = var.worker_type
           securityGroupIDs   = [aws_security_group.nodes.id]
           vpcId              = data.aws_vpc.default.id

@@ -3,8 +3,8 @@ variable "cluster_name" {
   type        = string
 
   validation {
-    condition     = can(regex("^[a-z][a-z0-9-]{0,29}$", var.cluster_name))
-    error_message = "Lower case letters, digits and dashes, beginning with a letter, 30 at most."
+    condition     = can(regex("^[a-z][a-z0-9-]{0,27}$", var.cluster_name))
+    error_message = "Lower case letters, digits and dashes, beginning with a letter, 28 at most, because AWS limits the names of load balancers."
   }
 }
 

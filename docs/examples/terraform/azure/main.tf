@@ -32,34 +32,64 @@ resource "azurerm_subnet" "nodes" {
   address_prefixes     = ["172.16.1.0/24"]
 }
 
+# Worker machines have no public address. They reach the API endpoint and their downloads through this gateway.
+resource "azurerm_nat_gateway" "nodes" {
+  name                = "${var.cluster_name}-nodes"
+  location            = azurerm_resource_group.cluster.location
+  resource_group_name = azurerm_resource_group.cluster.name
+}
+
+resource "azurerm_public_ip" "outbound" {
+  name                = "${var.cluster_name}-outbound"
+  location            = azurerm_resource_group.cluster.location
+  resource_group_name = azurerm_resource_group.cluster.name
+  allocation_method   = "Static"
+  sku                 = "Standard"
+}
+
+resource "azurerm_nat_gateway_public_ip_association" "nodes" {
+  nat_gateway_id       = azurerm_nat_gateway.nodes.id
+  public_ip_address_id = azurerm_public_ip.outbound.id
+}
+
+resource "azurerm_subnet_nat_gateway_association" "nodes" {
+  subnet_id      = azurerm_subnet.nodes.id
+  nat_gateway_id = azurerm_nat_gateway.nodes.id
+}
+
+# The cloud controller manager adds a rule for each Service of type LoadBalancer. Rules inside this block would remove those.
 resource "azurerm_network_security_group" "nodes" {
   name                = "${var.cluster_name}-nodes"
   location            = azurerm_resource_group.cluster.location
   resource_group_name = azurerm_resource_group.cluster.name
+}
 
-  security_rule {
-    name                       = "ssh"
-    priority                   = 100
-    direction                  = "Inbound"
-    access                     = "Allow"
-    protocol                   = "Tcp"
-    source_port_range          = "*"
-    destination_port_range     = tostring(var.ssh_port)
-    source_address_prefix      = var.ssh_cidr
-    destination_address_prefix = "*"
-  }
+resource "azurerm_network_security_rule" "ssh" {
+  name                        = "ssh"
+  resource_group_name         = azurerm_resource_group.cluster.name
+  network_security_group_name = azurerm_network_security_group.nodes.name
+  priority                    = 100
+  direction                   = "Inbound"
+  access                      = "Allow"
+  protocol                    = "Tcp"
+  source_port_range           = "*"
+  destination_port_range      = tostring(var.ssh_port)
+  source_address_prefix       = var.ssh_cidr
+  destination_address_prefix  = "*"
+}
 
-  security_rule {
-    name                       = "kube-apiserver"
-    priority                   = 110
-    direction                  = "Inbound"
-    access                     = "Allow"
-    protocol                   = "Tcp"
-    source_port_range          = "*"
-    destination_port_range     = "6443"
-    source_address_prefix      = "*"
-    destination_address_prefix = "*"
-  }
+resource "azurerm_network_security_rule" "api" {
+  name                        = "kube-apiserver"
+  resource_group_name         = azurerm_resource_group.cluster.name
+  network_security_group_name = azurerm_network_security_group.nodes.name
+  priority                    = 110
+  direction                   = "Inbound"
+  access                      = "Allow"
+  protocol                    = "Tcp"
+  source_port_range           = "*"
+  destination_port_range      = "6443"
+  source_address_prefix       = "*"
+  destination_address_prefix  = "*"
 }
 
 resource "azurerm_subnet_network_security_group_association" "nodes" {
@@ -132,6 +162,11 @@ resource "azurerm_linux_virtual_machine" "control_plane" {
     sku       = "server"
     version   = "latest"
   }
+
+  # A change of these would replace all control planes at once.
+  lifecycle {
+    ignore_changes = [source_image_reference, admin_ssh_key]
+  }
 }
 
 resource "azurerm_public_ip" "api" {
@@ -167,11 +202,15 @@ resource "azurerm_network_interface_backend_address_pool_association" "api" {
   backend_address_pool_id = azurerm_lb_backend_address_pool.api.id
 }
 
+# apiEndpoint.shutdownDelaySeconds must be longer than this check needs to fail.
 resource "azurerm_lb_probe" "api" {
-  name            = "kube-apiserver"
-  loadbalancer_id = azurerm_lb.api.id
-  protocol        = "Tcp"
-  port            = 6443
+  name                = "kube-apiserver"
+  loadbalancer_id     = azurerm_lb.api.id
+  protocol            = "Https"
+  port                = 6443
+  request_path        = "/readyz"
+  interval_in_seconds = 5
+  probe_threshold     = 2
 }
 
 resource "azurerm_lb_rule" "api" {

@@ -12,9 +12,13 @@ terraform {
 # The token comes from DIGITALOCEAN_TOKEN.
 provider "digitalocean" {}
 
-resource "digitalocean_vpc" "cluster" {
-  name   = var.cluster_name
-  region = var.region
+# machine-controller cannot select a VPC, so all droplets are in the region's default one.
+data "digitalocean_vpc" "default" {
+  id = digitalocean_droplet.control_plane[0].vpc_uuid
+}
+
+resource "digitalocean_tag" "worker" {
+  name = "${var.cluster_name}-worker"
 }
 
 resource "digitalocean_tag" "control_plane" {
@@ -33,15 +37,18 @@ resource "digitalocean_droplet" "control_plane" {
   image    = "ubuntu-24-04-x64"
   region   = var.region
   size     = var.control_plane_size
-  vpc_uuid = digitalocean_vpc.cluster.id
   ssh_keys = [digitalocean_ssh_key.operator.id]
   tags     = [digitalocean_tag.control_plane.id]
+
+  # A change of these would replace all control planes at once.
+  lifecycle {
+    ignore_changes = [image, ssh_keys]
+  }
 }
 
 resource "digitalocean_loadbalancer" "api" {
   name        = "${var.cluster_name}-api"
   region      = var.region
-  vpc_uuid    = digitalocean_vpc.cluster.id
   droplet_tag = digitalocean_tag.control_plane.name
 
   forwarding_rule {
@@ -51,15 +58,21 @@ resource "digitalocean_loadbalancer" "api" {
     target_protocol = "tcp"
   }
 
+  # apiEndpoint.shutdownDelaySeconds must be longer than this check needs to fail.
   healthcheck {
-    port     = 6443
-    protocol = "tcp"
+    protocol                 = "https"
+    port                     = 6443
+    path                     = "/readyz"
+    check_interval_seconds   = 3
+    response_timeout_seconds = 3
+    healthy_threshold        = 2
+    unhealthy_threshold      = 2
   }
 }
 
-resource "digitalocean_firewall" "control_plane" {
-  name = "${var.cluster_name}-control-plane"
-  tags = [digitalocean_tag.control_plane.id]
+resource "digitalocean_firewall" "nodes" {
+  name = "${var.cluster_name}-nodes"
+  tags = [digitalocean_tag.control_plane.id, digitalocean_tag.worker.id]
 
   inbound_rule {
     protocol         = "tcp"
@@ -76,13 +89,13 @@ resource "digitalocean_firewall" "control_plane" {
   inbound_rule {
     protocol         = "tcp"
     port_range       = "1-65535"
-    source_addresses = [digitalocean_vpc.cluster.ip_range]
+    source_addresses = [data.digitalocean_vpc.default.ip_range]
   }
 
   inbound_rule {
     protocol         = "udp"
     port_range       = "1-65535"
-    source_addresses = [digitalocean_vpc.cluster.ip_range]
+    source_addresses = [data.digitalocean_vpc.default.ip_range]
   }
 
   outbound_rule {

@@ -45,7 +45,7 @@ output "kubeone_workers" {
           backups            = false
           ipv6               = false
           monitoring         = false
-          tags               = ["${var.cluster_name}-worker"]
+          tags               = [digitalocean_tag.worker.name]
         }
       }
     }

@@ -1,3 +1,4 @@
+# Equinix Metal closed in June 2026, so this module cannot be applied.
 terraform {
   required_version = ">= 1.3"
 

@@ -110,8 +110,9 @@ resource "google_compute_instance" "control_plane" {
     scopes = ["compute-rw", "storage-ro"]
   }
 
+  # A change of these would replace all control planes at once.
   lifecycle {
-    ignore_changes = [boot_disk[0].initialize_params[0].image]
+    ignore_changes = [boot_disk[0].initialize_params[0].image, zone]
   }
 }
 
@@ -120,17 +121,51 @@ resource "google_compute_address" "api" {
   region = var.region
 }
 
-# A member of the pool sends requests for the API's address to itself, so it cannot join the cluster through that address.
-resource "google_compute_target_pool" "api" {
-  name      = "${var.cluster_name}-api"
-  region    = var.region
-  instances = slice(google_compute_instance.control_plane[*].self_link, 0, min(var.api_pool_size, var.control_plane_count))
+resource "google_compute_instance_group" "control_plane" {
+  count = var.control_plane_count
+
+  name      = google_compute_instance.control_plane[count.index].name
+  zone      = google_compute_instance.control_plane[count.index].zone
+  instances = [google_compute_instance.control_plane[count.index].self_link]
+}
+
+# apiEndpoint.shutdownDelaySeconds must be longer than this check needs to fail.
+resource "google_compute_region_health_check" "api" {
+  name                = "${var.cluster_name}-api"
+  region              = var.region
+  check_interval_sec  = 3
+  timeout_sec         = 3
+  healthy_threshold   = 2
+  unhealthy_threshold = 2
+
+  https_health_check {
+    port         = 6443
+    request_path = "/readyz"
+  }
+}
+
+resource "google_compute_region_backend_service" "api" {
+  name                  = "${var.cluster_name}-api"
+  region                = var.region
+  load_balancing_scheme = "EXTERNAL"
+  protocol              = "TCP"
+  health_checks         = [google_compute_region_health_check.api.id]
+
+  # A backend sends requests for the API's address to itself, so it cannot join the cluster through that address.
+  dynamic "backend" {
+    for_each = slice(google_compute_instance_group.control_plane[*].self_link, 0, min(var.api_pool_size, var.control_plane_count))
+
+    content {
+      group          = backend.value
+      balancing_mode = "CONNECTION"
+    }
+  }
 }
 
 resource "google_compute_forwarding_rule" "api" {
-  name       = "${var.cluster_name}-api"
-  region     = var.region
-  target     = google_compute_target_pool.api.self_link
-  ip_address = google_compute_address.api.address
-  port_range = "6443-6443"
+  name            = "${var.cluster_name}-api"
+  region          = var.region
+  backend_service = google_compute_region_backend_service.api.id
+  ip_address      = google_compute_address.api.address
+  ports           = ["6443"]
 }

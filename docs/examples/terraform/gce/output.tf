@@ -50,6 +50,9 @@ output "kubeone_workers" {
           multizone             = true
           regional              = false
           tags                  = local.instance_tags
+
+          # Otherwise every pod could use machine-controller's service account.
+          disableMachineServiceAccount = true
         }
       }
     }

@@ -12,6 +12,10 @@ terraform {
 # The token comes from HCLOUD_TOKEN.
 provider "hcloud" {}
 
+locals {
+  labels = { kubeone_cluster_name = var.cluster_name }
+}
+
 resource "hcloud_ssh_key" "operator" {
   name       = "${var.cluster_name}-operator"
   public_key = file(pathexpand(var.ssh_public_key_file))
@@ -29,9 +33,13 @@ resource "hcloud_network_subnet" "nodes" {
   ip_range     = "192.168.0.0/24"
 }
 
-# Traffic of the private network passes by firewalls.
-resource "hcloud_firewall" "control_plane" {
-  name = "${var.cluster_name}-control-plane"
+# The label selects control planes and worker machines. Firewalls do not filter the private network.
+resource "hcloud_firewall" "nodes" {
+  name = "${var.cluster_name}-nodes"
+
+  apply_to {
+    label_selector = "kubeone_cluster_name=${var.cluster_name}"
+  }
 
   rule {
     direction  = "in"
@@ -54,11 +62,14 @@ resource "hcloud_server" "control_plane" {
   server_type        = var.control_plane_type
   location           = var.location
   ssh_keys           = [hcloud_ssh_key.operator.id]
-  firewall_ids       = [hcloud_firewall.control_plane.id]
+  labels             = local.labels
   placement_group_id = hcloud_placement_group.control_plane.id
 
+  depends_on = [hcloud_firewall.nodes]
+
+  # A change of these would replace all control planes at once.
   lifecycle {
-    ignore_changes = [image]
+    ignore_changes = [image, ssh_keys]
   }
 }
 
@@ -96,4 +107,19 @@ resource "hcloud_load_balancer_service" "api" {
   protocol         = "tcp"
   listen_port      = 6443
   destination_port = 6443
+
+  # apiEndpoint.shutdownDelaySeconds must be longer than this check needs to fail.
+  health_check {
+    protocol = "http"
+    port     = 6443
+    interval = 3
+    timeout  = 2
+    retries  = 2
+
+    http {
+      path         = "/readyz"
+      tls          = true
+      status_codes = ["200"]
+    }
+  }
 }

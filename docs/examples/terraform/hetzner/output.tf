@@ -44,7 +44,7 @@ output "kubeone_workers" {
           location   = var.location
           image      = "ubuntu-24.04"
           networks   = [hcloud_network.cluster.id]
-          labels     = { "${var.cluster_name}-workers" = "pool1" }
+          labels     = merge(local.labels, { "${var.cluster_name}-workers" = "pool1" })
         }
       }
     }

@@ -76,7 +76,20 @@ resource "openstack_networking_secgroup_rule_v2" "api" {
   protocol          = "tcp"
   port_range_min    = 6443
   port_range_max    = 6443
-  remote_ip_prefix  = "0.0.0.0/0"
+  remote_ip_prefix  = openstack_networking_subnet_v2.nodes.cidr
+  security_group_id = openstack_networking_secgroup_v2.nodes.id
+}
+
+# The load balancers of Services are in the subnet, but not in the security group.
+resource "openstack_networking_secgroup_rule_v2" "node_ports" {
+  for_each = toset(["tcp", "udp"])
+
+  direction         = "ingress"
+  ethertype         = "IPv4"
+  protocol          = each.key
+  port_range_min    = 30000
+  port_range_max    = 32767
+  remote_ip_prefix  = openstack_networking_subnet_v2.nodes.cidr
   security_group_id = openstack_networking_secgroup_v2.nodes.id
 }
 
@@ -100,6 +113,11 @@ resource "openstack_compute_instance_v2" "control_plane" {
 
   scheduler_hints {
     group = openstack_compute_servergroup_v2.control_plane.id
+  }
+
+  # A change of these would replace all control planes at once.
+  lifecycle {
+    ignore_changes = [image_id]
   }
 
   depends_on = [openstack_networking_router_interface_v2.nodes]
@@ -143,6 +161,10 @@ resource "openstack_lb_listener_v2" "api" {
   protocol        = "TCP"
   protocol_port   = 6443
   loadbalancer_id = openstack_lb_loadbalancer_v2.api.id
+
+  # In milliseconds. The default closes a connection that is idle for 50 seconds.
+  timeout_client_data = 3600000
+  timeout_member_data = 3600000
 }
 
 resource "openstack_lb_pool_v2" "api" {
@@ -161,12 +183,15 @@ resource "openstack_lb_member_v2" "api" {
   subnet_id     = openstack_networking_subnet_v2.nodes.id
 }
 
+# apiEndpoint.shutdownDelaySeconds must be longer than this check needs to fail.
 resource "openstack_lb_monitor_v2" "api" {
-  pool_id     = openstack_lb_pool_v2.api.id
-  type        = "TCP"
-  delay       = 10
-  timeout     = 5
-  max_retries = 3
+  pool_id          = openstack_lb_pool_v2.api.id
+  type             = "HTTPS"
+  url_path         = "/readyz"
+  delay            = 3
+  timeout          = 2
+  max_retries      = 2
+  max_retries_down = 2
 }
 
 resource "openstack_networking_floatingip_v2" "api" {

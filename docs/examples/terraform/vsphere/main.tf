@@ -3,8 +3,8 @@ terraform {
 
   required_providers {
     vsphere = {
-      source  = "hashicorp/vsphere"
-      version = ">= 2.6"
+      source  = "vmware/vsphere"
+      version = ">= 2.13"
     }
   }
 }
@@ -79,7 +79,16 @@ resource "vsphere_virtual_machine" "control_plane" {
     }
   }
 
+  # A new template would replace all control planes at once. The CSI driver attaches disks.
   lifecycle {
-    ignore_changes = [vapp[0].properties, disk]
+    ignore_changes = [clone, vapp[0].properties, disk]
   }
+}
+
+resource "vsphere_compute_cluster_vm_anti_affinity_rule" "control_plane" {
+  count = var.separate_hosts && var.control_plane_count > 1 ? 1 : 0
+
+  name                = "${var.cluster_name}-control-plane"
+  compute_cluster_id  = data.vsphere_compute_cluster.cluster.id
+  virtual_machine_ids = vsphere_virtual_machine.control_plane[*].id
 }

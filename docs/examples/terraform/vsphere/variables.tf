@@ -103,3 +103,9 @@ variable "allow_insecure" {
   type        = bool
   default     = false
 }
+
+variable "separate_hosts" {
+  description = "Keep the control planes on different ESXi hosts; needs DRS"
+  type        = bool
+  default     = true
+}

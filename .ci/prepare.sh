@@ -41,6 +41,10 @@ if [[ ! -x $cache/minio/bin/minio ]] && command -v micromamba >/dev/null; then
   micromamba create -y -q -p "$cache/minio" -c conda-forge minio-server || note "minio-server could not be installed"
 fi
 export PATH=$PATH:$cache/minio/bin
+if command -v micromamba >/dev/null; then
+  opentofu=$(lab/lib/opentofu.sh)
+  export PATH=$opentofu/bin:$PATH KUBEONE_TERRAFORM_PROVIDERS=$opentofu/plugins
+fi
 if runs VirtualMachineE2E; then
   need /usr/bin/qemu-system-x86_64 qemu-system-x86
   need /usr/sbin/mkfs.ext4 e2fsprogs
@@ -49,6 +53,8 @@ fi
 note "lab: Docker engine"
 lab/lab prepare
 if [[ -n $(docker ps -q --filter "name=^$network-front$") ]]; then front_before=1; fi
+note "Python: ruff and mypy"
+.ci/check-python
 note "lab: mirror (about 20 minutes unless it is cached)"
 lab/lab mirror
 if runs {Everyday,Upgrades,Recovery,Systems,Small}ChainE2E CaRotationE2E; then lab/lab mirror "$readme_version"; fi
@@ -56,8 +62,8 @@ if runs {Upgrades,Systems,Small}ChainE2E; then lab/lab mirror "$newest_version";
 if runs EverydayChainE2E CaRotationE2E; then lab/lab mirror-component canal || note "the everyday chain uses flannel"; fi
 if runs RescueE2E; then lab/lab mirror "${old_versions[@]}" "${default_versions[@]}" "${between_versions[@]}" "$readme_version" "$newest_version"; fi
 if runs AdoptedChainE2E; then lab/lab mirror-security; fi
-if runs AwsE2E; then lab/lab mirror-aws; fi
-if runs MachinesE2E ClusterApiE2E; then lab/lab mirror-cloud; fi
+if runs AwsDemoE2E; then lab/lab mirror "${between_versions[-1]}" "$readme_version"; fi
+if runs AwsDemoE2E MachinesE2E ClusterApiE2E; then lab/lab mirror-cloud; fi
 if runs ClusterApiE2E; then lab/lab mirror-cluster-api; fi
 if runs ConformanceE2E; then lab/lab mirror-conformance; fi
 if runs SystemsChainE2E; then

@@ -1,90 +1,143 @@
-#!/usr/bin/env python3
-"""An AWS for the lab: moto's EC2 and load balancers, in which lab hosts are instances.
+"""Emulates AWS for one cluster: moto serves the API, each instance is a lab host, and HAProxy is the API's load balancer.
 
-Usage:  aws.py serve ADDRESS PORT CLUSTER HOST…  prints "VPC SUBNET", and serves until it is ended
-        aws.py balancers ADDRESS PORT            prints "PORT INSTANCE…" for each load balancer
+Usage:  aws.py ADDRESS PORT   serves plain HTTP and DNS until it is stopped, and then removes its hosts
+Inputs: as in lab/lib/settings.sh. The instance named CLUSTER-cp-1 is the host <LAB_PREFIX>cp-1.
+
+For tests, GET /lab describes the account, and DELETE /lab/INSTANCE terminates an instance.
 """
 
+import base64
+import json
+import os
+import shlex
+import signal
 import sys
+import threading
+from typing import Any
 
-import boto3
+from moto.server import DomainDispatcherApplication, create_backend_app
+from werkzeug import Request, Response
+from werkzeug.serving import make_server
 
-REGION = "us-east-1"
+import aws_account as account
+import aws_metadata
+import lab_hosts
+import name_server
+
+PREFIX = os.environ.get("LAB_PREFIX", "")
+MOTO = DomainDispatcherApplication(create_backend_app)
+# moto is not thread-safe.
+LOCK = threading.Lock()
 
 
-def client(service, address, port):
-    return boto3.client(
-        service,
-        endpoint_url=f"http://{address}:{port}",
-        region_name=REGION,
-        aws_access_key_id="lab",
-        aws_secret_access_key="lab",
-    )
+class Hardware:
+    """Keeps the lab's containers equal to moto's resources. As on AWS, an instance is "running" before it has booted."""
 
+    def __init__(self, emulator: str) -> None:
+        self.emulator = emulator
+        self.hosts: dict[str, str] = {}
+        self.backends: list[str] = []
 
-def make_instances(ec2, cluster, hosts):
-    """Instances with the hosts' addresses; what AWS calls them is the name that their nodes must have."""
-    owned = [{"Key": f"kubernetes.io/cluster/{cluster}", "Value": "owned"}]
-    network = ".".join(hosts[0].split(".")[:3]) + ".0/24"
-    vpc = ec2.create_vpc(CidrBlock=network)["Vpc"]["VpcId"]
-    subnet = ec2.create_subnet(VpcId=vpc, CidrBlock=network, AvailabilityZone=REGION + "a")["Subnet"]["SubnetId"]
-    gateway = ec2.create_internet_gateway()["InternetGateway"]["InternetGatewayId"]
-    ec2.attach_internet_gateway(InternetGatewayId=gateway, VpcId=vpc)
-    table = ec2.describe_route_tables(Filters=[{"Name": "vpc-id", "Values": [vpc]}])["RouteTables"][0]["RouteTableId"]
-    ec2.create_route(RouteTableId=table, DestinationCidrBlock="0.0.0.0/0", GatewayId=gateway)
-    group = ec2.create_security_group(GroupName="nodes", Description="nodes", VpcId=vpc)["GroupId"]
-    ec2.create_tags(Resources=[subnet, group], Tags=owned)
-    image = ec2.describe_images()["Images"][0]["ImageId"]
-    for host in hosts:
-        ec2.run_instances(
-            ImageId=image,
-            MinCount=1,
-            MaxCount=1,
-            InstanceType="t3.medium",
-            SubnetId=subnet,
-            PrivateIpAddress=host,
-            SecurityGroupIds=[group],
-            TagSpecifications=[{"ResourceType": "instance", "Tags": owned}],
+    def follow(self) -> None:
+        with LOCK:
+            instances = {instance.id: instance for instance in account.running()}
+            names = {key: host_name(instance) for key, instance in instances.items()}
+            group = next(iter(account.BALANCERS.target_groups.values()), None)
+            targets = [instances[key].private_ip for key in group.targets if key in instances] if group else []
+            for balancer in account.BALANCERS.load_balancers.values():
+                name_server.RECORDS[balancer.dns_name] = account.BALANCER_ADDRESS
+        for key in self.hosts.keys() - instances.keys():
+            lab_hosts.remove(self.hosts.pop(key))
+        for key in instances.keys() - self.hosts.keys():
+            self.hosts[key] = names[key]
+            self.boot(names[key], instances[key])
+        self.balance(group, targets)
+
+    def boot(self, name: str, instance: Any) -> None:
+        key = account.EC2.key_pairs.get(instance.key_name)
+        inputs = {
+            "PRIVATE_DNS_NAME": instance.private_dns_name,
+            "ADDRESS": instance.private_ip,
+            "PUBLIC_KEY": key.material_public.decode() if key else "",
+            "EMULATOR": self.emulator,
+        }
+        script = "".join(f"{variable}={shlex.quote(value)}\n" for variable, value in inputs.items())
+        script += (lab_hosts.LAB / "cloud" / "aws-instance.sh").read_text()
+        user_data = base64.b64decode(instance.user_data.as_bytes()) if instance.user_data else lab_hosts.NO_USER_DATA
+        name_server.RECORDS[instance.private_dns_name] = instance.private_ip
+        lab_hosts.boot(name, instance.private_ip, user_data, script)
+
+    def balance(self, group: Any, backends: list[str]) -> None:
+        if backends == self.backends:
+            return
+        self.backends = backends
+        if not backends:
+            lab_hosts.remove(PREFIX + "lb")
+            return
+        if (group.health_check_protocol, group.health_check_path) != ("HTTPS", "/readyz"):
+            raise ValueError("the lab's load balancer can only check /readyz over HTTPS")
+        check = (
+            f"{group.health_check_interval_seconds} {group.health_check_timeout_seconds}"
+            f" {group.unhealthy_threshold_count} {group.healthy_threshold_count}"
         )
-    return vpc, subnet
+        lab_hosts.run("balancer", PREFIX + "lb", account.BALANCER_ADDRESS, *backends, LAB_CLOUD_CHECK=check)
+
+    def close(self) -> None:
+        self.balance(None, [])
+        for name in self.hosts.values():
+            lab_hosts.remove(name)
 
 
-def complete_moto():
-    """What AWS answers and moto does not, and without which the cloud controller manager ends or asks again for ever."""
-    from moto.core.responses import ActionResult
-    from moto.ec2.responses import EC2Response
-    from moto.elb.models import ELBBackend
-
-    create = ELBBackend.create_load_balancer
-
-    def create_checked(backend, name, zones, ports, *others, **more):
-        balancer = create(backend, name, zones, ports, *others, **more)
-        # The defaults of a Classic Load Balancer's health check.
-        backend.configure_health_check(name, "5", "10", "2", "30", f"TCP:{ports[0]['InstancePort']}")
-        return balancer
-
-    ELBBackend.create_load_balancer = create_checked
-    # Only accelerated instance types have a topology.
-    EC2Response.describe_instance_topology = lambda response: ActionResult({"Instances": []})
+def host_name(instance: Any) -> str:
+    tags: dict[str, str] = {tag["key"]: tag["value"] for tag in instance.get_tags()}
+    cluster = next((key.split("/")[-1] for key in tags if key.startswith("kubernetes.io/cluster/")), "")
+    return PREFIX + tags.get("Name", str(instance.id)).removeprefix(cluster + "-")
 
 
-def serve(address, port, cluster, *hosts):
-    import threading
+def inventory() -> dict[str, Any]:
+    profiles = account.EC2.iam_instance_profile_associations
+    return {
+        "instances": {
+            instance.id: {
+                "host": host_name(instance),
+                "hopLimit": instance.metadata_options.http_put_response_hop_limit,
+                "policies": [name for role in profiles[instance.id].iam_instance_profile.roles for name in role.policies],
+            }
+            for instance in account.running()
+        },
+        "serviceBalancers": [sorted(each.instance_ids) for each in account.CLASSIC_BALANCERS.load_balancers.values()],
+        "ingressRules": {group.name: len(group.ingress_rules) for group in account.EC2.describe_security_groups()},
+    }
 
-    from moto.server import ThreadedMotoServer
 
-    complete_moto()
-    server = ThreadedMotoServer(ip_address=address, port=int(port), verbose=False)
-    server.start()
-    print(*make_instances(client("ec2", address, port), cluster, hosts), flush=True)
-    threading.Event().wait()
+def application(environ: dict[str, Any], start_response: Any) -> Any:
+    request = Request(environ)
+    with LOCK:
+        handler = MOTO
+        if request.path.startswith("/latest/"):
+            caller = next(each for each in account.running() if each.private_ip == request.remote_addr)
+            handler = aws_metadata.respond(request, caller)
+        elif request.path.startswith("/lab"):
+            if request.method == "DELETE":
+                account.EC2.terminate_instances([request.path.removeprefix("/lab/")])
+            handler = Response(json.dumps(inventory()))
+        return handler(environ, start_response)
 
 
-def balancers(address, port):
-    for each in client("elb", address, port).describe_load_balancers()["LoadBalancerDescriptions"]:
-        ports = [listener["Listener"]["LoadBalancerPort"] for listener in each["ListenerDescriptions"]]
-        print(*ports, *sorted(instance["InstanceId"] for instance in each["Instances"]))
+def main(address: str, port: str) -> None:
+    stopped = threading.Event()
+    signal.signal(signal.SIGTERM, lambda *_: stopped.set())
+    account.prepare()
+    name_server.start(address)
+    server = make_server(address, int(port), application, threaded=True)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    hardware = Hardware(f"{address}:{port}")
+    try:
+        while not stopped.wait(0.5):
+            hardware.follow()
+    finally:
+        hardware.close()
 
 
 if __name__ == "__main__":
-    {"serve": serve, "balancers": balancers}[sys.argv[1]](*sys.argv[2:])
+    main(*sys.argv[1:])

@@ -24,18 +24,13 @@ import threading
 import time
 from datetime import datetime, timezone
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from pathlib import Path
-from socket import inet_aton
-from socketserver import BaseRequestHandler, StreamRequestHandler, ThreadingTCPServer, ThreadingUDPServer
-from struct import pack
 from urllib.parse import parse_qs, urlparse
 
-LAB = Path(__file__).resolve().parent.parent
-CACHE = Path(os.environ.get("LAB_CACHE", "/var/cache/kubeone-lab"))
-TOKEN = os.environ.get("HCLOUD_TOKEN", "lab-token")
+import lab_hosts
+import name_server
+from lab_hosts import ADDRESSES, LAB
 
-# Last numbers of the addresses that servers get.
-ADDRESSES = range(200, 251)
+TOKEN = os.environ.get("HCLOUD_TOKEN", "lab-token")
 
 LOCATION = {
     "id": 1, "name": "fsn1", "description": "the lab", "country": "DE", "city": "Falkenstein",
@@ -66,7 +61,6 @@ class Servers:
         self.lock = threading.Lock()
         self.last_id = 100
         self.all = {}
-        self.network = os.environ.get("LAB_SUBNET", "172.30.0.0/24").rsplit(".", 1)[0]
 
     def next_id(self):
         with self.lock:
@@ -85,8 +79,7 @@ class Servers:
             if any(other["name"] == name for other in others):
                 raise Refused(409, "uniqueness_error", f"server name is already used: {name}")
             taken = {address(other) for other in others}
-            free = (f"{self.network}.{last}" for last in ADDRESSES)
-            ip = next(ip for ip in free if ip not in taken)
+            ip = next(ip for ip in ADDRESSES if ip not in taken)
             server = described(number, name, labels, str(wanted["server_type"]), ip, "initializing")
             self.all[number] = server
         threading.Thread(target=self.boot, args=(server, wanted.get("user_data", "")), daemon=True).start()
@@ -97,11 +90,7 @@ class Servers:
         if fault == "slow":
             time.sleep(30)
         if fault != "no-boot":
-            seed = CACHE / "run" / "seeds" / server["name"]
-            seed.mkdir(parents=True, exist_ok=True)
-            (seed / "user-data").write_text("#cloud-config\n{}\n" if fault == "no-join" else user_data)
-            (seed / "meta-data").write_text(f"instance-id: i-{server['id']}\nlocal-hostname: {server['name']}\n")
-            hosts("up", server["name"], address(server), LAB_SEED=str(seed))
+            lab_hosts.boot(server["name"], address(server), lab_hosts.NO_USER_DATA if fault == "no-join" else user_data.encode())
         server["status"] = "running"
         print(f"server {server['name']} runs", flush=True)
 
@@ -112,7 +101,7 @@ class Servers:
 
     def take_away(self, server):
         if server["labels"].get("lab-fault") != "no-boot" and "lab-host" not in server["labels"]:
-            hosts("down", server["name"])
+            lab_hosts.remove(server["name"])
         with self.lock:
             self.all.pop(server["id"], None)
         print(f"server {server['name']} is gone", flush=True)
@@ -169,13 +158,6 @@ def address(server):
 
 def now():
     return datetime.now(timezone.utc).isoformat()
-
-
-def hosts(*arguments, **environment):
-    subprocess.run(
-        [LAB / "lib" / "hosts.sh", *arguments], env={**os.environ, "LAB_ROLE": "machine", **environment},
-        stdout=subprocess.DEVNULL, check=True,
-    )
 
 
 def action(command, number):
@@ -261,49 +243,6 @@ class Api(BaseHTTPRequestHandler):
         self.do("DELETE")
 
 
-class Names:
-    """Answers with the lab's front for public names that it stands for, and that others do not exist."""
-
-    KNOWN = [
-        line.split()[0] for line in (LAB / "lib" / "well-known-names.txt").read_text().splitlines() if line and line[0] != "#"
-    ]
-    NO_SUCH_NAME = 3
-    IPV4 = b"\0\1\0\1"
-
-    def answer(self, packet):
-        end = packet.index(b"\0", 12)
-        question, labels, at = packet[12 : end + 5], [], 12
-        while at < end:
-            labels.append(packet[at + 1 : at + 1 + packet[at]].decode())
-            at += 1 + packet[at]
-        known = ".".join(labels).lower() in self.KNOWN
-        # The answer names the question's name by where that stands, and holds for a minute.
-        front = inet_aton(f"{SERVERS.network}.2")
-        answer = b"\xc0\x0c" + self.IPV4 + pack(">IH", 60, len(front)) + front if known and question.endswith(self.IPV4) else b""
-        flags = 0x8580 if known else 0x8580 | self.NO_SUCH_NAME
-        return packet[:2] + pack(">HHHHH", flags, 1, bool(answer), 0, 0) + question + answer
-
-
-class NamesOverUdp(Names, BaseRequestHandler):
-    def handle(self):
-        packet, socket = self.request
-        socket.sendto(self.answer(packet), self.client_address)
-
-
-class NamesOverTcp(Names, StreamRequestHandler):
-    """Clusters' own name servers ask so. Each message has its length before it."""
-
-    def handle(self):
-        while length := self.rfile.read(2):
-            said = self.answer(self.rfile.read(int.from_bytes(length, "big")))
-            self.wfile.write(pack(">H", len(said)) + said)
-
-
-class TcpServer(ThreadingTCPServer):
-    allow_reuse_address = True
-    daemon_threads = True
-
-
 def paged(kind, all_of_them):
     page = {
         "page": 1, "per_page": 50, "previous_page": None, "next_page": None, "last_page": 1, "total_entries": len(all_of_them),
@@ -315,13 +254,8 @@ def main():
     address, port = sys.argv[1], int(sys.argv[2])
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     try:
-        with (
-            ThreadingHTTPServer((address, port), Api) as server,
-            ThreadingUDPServer((address, 53), NamesOverUdp) as udp,
-            TcpServer((address, 53), NamesOverTcp) as tcp,
-        ):
-            for names in (udp, tcp):
-                threading.Thread(target=names.serve_forever, daemon=True).start()
+        with ThreadingHTTPServer((address, port), Api) as server:
+            name_server.start(address)
             print("Hetzner answers", flush=True)
             server.serve_forever()
     finally:

@@ -62,4 +62,7 @@ if [ -r /etc/lab/ca.crt ] && ! cmp -s /etc/lab/ca.crt /usr/local/share/ca-certif
   cp /etc/lab/ca.crt /usr/local/share/ca-certificates/lab.crt
   update-ca-certificates >/dev/null 2>&1
 fi
+# What an emulated cloud provides to its servers.
+platform=/var/lib/cloud/seed/nocloud/platform.sh
+if [ -s "$platform" ]; then sh "$platform"; fi
 exec /sbin/init

@@ -9,6 +9,7 @@
 # Inputs:  see settings.sh; LAB_PREFIX: the name prefix (default none); LAB_FIRST: the last octet of the load
 #          balancer's address, followed by the hosts (default 10); LAB_ROLE: the role for "up" (default none);
 #          LAB_BALANCER_RISE: successful health checks, one per second, before a backend is used (default 1);
+#          LAB_CLOUD_CHECK: "INTERVAL TIMEOUT FAILURES SUCCESSES" for a load balancer that behaves like a cloud's;
 #          LAB_SEED: a directory with user-data and meta-data for cloud-init;
 #          LAB_NAMES=0: do not resolve public names to the lab's mirror; LAB_DNS: a name server
 # Effect:  creates containers with the label lab. Sets two conntrack limits on this machine, because
@@ -101,19 +102,32 @@ up() { # NAME [ADDRESS [ROLE [INDEX]]]
   say "$1 $(address_of "$1")"
 }
 
+own_policy() {
+  # If a backend does not respond within a second, try the next one.
+  printf '  timeout connect 1s\n  retries 3\n  option redispatch 1\n'
+  # Keep open connections to a backend that is marked down. Keepalives detect a dead backend after three seconds.
+  printf '  option srvtcpka\n  srvtcpka-idle 1s\n  srvtcpka-intvl 1s\n  srvtcpka-cnt 2\n'
+  printf '  timeout check 1s\n  default-server check check-ssl verify none inter 1s fall 2 rise %s tcp-ut 3s\n' "${LAB_BALANCER_RISE:-1}"
+}
+
+# Like a network load balancer of AWS, it never tries a second backend, and uses all backends if none is healthy.
+cloud_policy() { # BACKEND…
+  local interval timeout fall rise backend
+  read -r interval timeout fall rise <<<"$LAB_CLOUD_CHECK"
+  printf '  timeout connect 10s\n  retries 0\n  option allbackups\n  timeout check %ss\n' "$timeout"
+  for backend in "$@"; do printf '  server any-%s %s:6443 backup\n' "$backend" "$backend"; done
+  printf '  default-server check check-ssl verify none inter %ss fall %s rise %s\n' "$interval" "$fall" "$rise"
+}
+
 balancer() { # NAME ADDRESS BACKEND…
   local config=$cache/lb/$1.cfg name=$1 address=$2 n=0 backend
   shift 2
   mkdir -p "${config%/*}"
   {
     printf 'global\n  maxconn 4096\ndefaults\n  mode tcp\n  timeout client 1h\n  timeout server 1h\n'
-    # If a backend does not respond within a second, try the next one.
-    printf '  timeout connect 1s\n  retries 3\n  option redispatch 1\n'
-    # Keep open connections to a backend that is marked down. Keepalives detect a dead backend after three seconds.
-    printf '  option srvtcpka\n  srvtcpka-idle 1s\n  srvtcpka-intvl 1s\n  srvtcpka-cnt 2\n'
     printf 'frontend api\n  bind :6443\n  default_backend api\nbackend api\n  balance roundrobin\n'
     printf '  option httpchk GET /readyz\n  http-check expect status 200\n'
-    printf '  timeout check 1s\n  default-server check check-ssl verify none inter 1s fall 2 rise %s tcp-ut 3s\n' "${LAB_BALANCER_RISE:-1}"
+    if [[ -n ${LAB_CLOUD_CHECK:-} ]]; then cloud_policy "$@"; else own_policy; fi
     for backend in "$@"; do
       n=$((n + 1))
       printf '  server cp%d %s:6443\n' "$n" "$backend"

@@ -123,8 +123,8 @@ aws_controller_image() {
 
 aws_controller() {
   local base=k8s.io/cloud-provider-aws program=aws-cloud-controller-manager
-  CGO_ENABLED=0 go_build "$program" "" "$base@$aws_controller_source" "$program=$base/cmd/$program"
-  static_image "$(aws_controller_image)" "ENTRYPOINT [\"/usr/local/bin/$program\"]" "$mirror/build/$program/$program"
+  CGO_ENABLED=0 go_build "aws-$aws_controller_source" "" "$base@$aws_controller_source" "$program=$base/cmd/$program"
+  static_image "$(aws_controller_image)" "ENTRYPOINT [\"/usr/local/bin/$program\"]" "$mirror/build/aws-$aws_controller_source/$program"
 }
 
 hetzner_controller_image() { echo "docker.io/hetznercloud/hcloud-cloud-controller-manager:$hetzner_controller_version"; }

@@ -44,8 +44,8 @@ mirror=$cache
   flannel_version=v0.28.10
   # The tag in Flannel's manifest. The binary is the last version of the plugin that is in a public module.
   flannel_plugin_version=v1.9.1-flannel3
-  # The catalog's tag for Kubernetes 1.34. The binary is the oldest patch version that is in a public module.
-  aws_controller_version=v1.34.0 aws_controller_source=v1.34.3
+  # The catalog's tag for Kubernetes 1.35 and later. The binary is the oldest patch version that is in a public module.
+  aws_controller_version=v1.35.0 aws_controller_source=v1.35.3
   # The catalog's tag. The binary is the lab's implementation.
   hetzner_controller_version=v1.34.0
   # The catalog's tags. The binaries are the newest versions that are in public modules.

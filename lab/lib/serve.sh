@@ -89,8 +89,8 @@ front_config() {
 
 # The default Service and pod subnets. Traffic that a host sends there before kube-proxy has installed its rules must not leave
 # the lab: a gateway that accepts connections to any address would keep an API server's connection to an aggregated API open
-# indefinitely.
-cluster_ranges=(10.96.0.0/12 10.244.0.0/16)
+# indefinitely. The link-local range has the metadata service of the cloud in which this machine may run.
+cluster_ranges=(10.96.0.0/12 10.244.0.0/16 169.254.0.0/16)
 
 cluster_traffic() { # keep or free
   local range rule

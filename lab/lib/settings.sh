@@ -7,7 +7,7 @@
 #          LAB_CLOUD_IMAGE    image for hosts with cloud-init          (default lab/host:bookworm-cloud)
 #          LAB_HTTP_PORT      port of the file server                  (default 8880)
 #          LAB_REGISTRY_PORT  port of the image registry               (default 5000)
-#          LAB_CLOUD_PORT     port of the Hetzner Cloud emulator       (default 8890)
+#          LAB_CLOUD_PORT     port of the cloud emulator               (default 8890)
 # Effect:  none; defines variables and functions. ./quickstart sources it with Bash 3.2 on macOS.
 # shellcheck disable=SC2034 # used by the scripts that source this file
 

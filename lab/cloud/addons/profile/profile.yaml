@@ -1,4 +1,4 @@
-# What a server of the lab's Hetzner starts with: operating-system-manager fills it in, cloud-init writes the files and runs
+# What a server of an emulated cloud starts with: operating-system-manager fills it in, cloud-init writes the files and runs
 # the script. Its own profile for Ubuntu installs from archives that the lab does not have.
 apiVersion: operatingsystemmanager.k8c.io/v1alpha1
 kind: OperatingSystemProfile
@@ -8,9 +8,9 @@ metadata:
 spec:
   osName: ubuntu
   osVersion: "24.04"
-  version: v1.0.1
+  version: v1.1.0
   provisioningUtility: cloud-init
-  supportedCloudProviders: [{name: hetzner}]
+  supportedCloudProviders: [{name: aws}, {name: hetzner}]
   provisioningConfig:
     supportedContainerRuntimes: [{name: containerd, files: []}]
   bootstrapConfig:
@@ -40,6 +40,9 @@ spec:
               clusterDomain: cluster.local
               clusterDNS: [{{ range .ClusterDNSIPs }}"{{ . }}"{{ end }}]
               rotateCertificates: true
+              failCgroupV1: false
+              evictionHard: {memory.available: 100Mi, nodefs.available: 1Gi, imagefs.available: 1Gi}
+              imageGCHighThresholdPercent: 100
               serverTLSBootstrap: true
       - path: /etc/systemd/system/kubelet.service.d/20-lab.conf
         content:
@@ -47,9 +50,10 @@ spec:
             encoding: b64
             data: |
               [Service]
+              EnvironmentFile=/etc/kubernetes/node-name
               ExecStart=
               ExecStart=/usr/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf \
-                --kubeconfig=/var/lib/kubelet/kubeconfig --config=/etc/kubernetes/kubelet.yaml \
+                --kubeconfig=/var/lib/kubelet/kubeconfig --config=/etc/kubernetes/kubelet.yaml --hostname-override=${NODE_NAME} \
                 --container-runtime-endpoint=unix:///run/containerd/containerd.sock{{ if .ExternalCloudProvider }} --cloud-provider=external{{ end }}
       - path: /opt/lab/become-a-node
         permissions: 755
@@ -62,6 +66,7 @@ spec:
               set -euo pipefail
               exec >>/var/log/become-a-node.log 2>&1
               export DEBIAN_FRONTEND=noninteractive
+              echo "NODE_NAME=$(hostname -f)" >/etc/kubernetes/node-name
               version={{ .KubeVersion }}
               kubernetes=https://pkgs.k8s.io/core:/stable:/${version%.*}/deb/
               docker=https://download.docker.com/linux/debian

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the Terraform examples with Terraform or OpenTofu, if either is installed. */
 final class TerraformProgramTest {
@@ -38,12 +38,6 @@ final class TerraformProgramTest {
     private Path folder;
 
     private Path program;
-
-    static List<Path> examples() throws IOException {
-        try (Stream<Path> folders = Files.list(EXAMPLES)) {
-            return folders.filter(Files::isDirectory).sorted().toList();
-        }
-    }
 
     @BeforeEach
     void findTheProgram() {
@@ -67,12 +61,17 @@ final class TerraformProgramTest {
         assertThat(format.code()).as(format.said()).isZero();
     }
 
+    /** conda-forge lacks the providers of the other examples, or has versions that are too old. */
     @ParameterizedTest
-    @MethodSource("examples")
-    void everyExampleIsValid(Path example) throws Exception {
-        copy(example);
-        var init = run("init", "-backend=false", "-input=false", "-no-color");
-        assumeTrue(init.code() == 0, "the provider of " + example.getFileName() + " cannot be had: not validated");
+    @ValueSource(strings = {"aws", "azure", "gce"})
+    void theExampleIsValid(String example) throws Exception {
+        var providers = System.getenv("KUBEONE_TERRAFORM_PROVIDERS");
+        assumeTrue(
+                providers != null,
+                "KUBEONE_TERRAFORM_PROVIDERS names no directory of providers; see lab/lib/opentofu.sh");
+        copy(EXAMPLES.resolve(example));
+        var init = run("init", "-backend=false", "-input=false", "-no-color", "-plugin-dir=" + providers);
+        assertThat(init.code()).as(init.said()).isZero();
 
         var validate = run("validate", "-no-color");
 
@@ -143,8 +142,6 @@ final class TerraformProgramTest {
         var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
         builder.redirectOutput(output.toFile());
         builder.environment().put("CHECKPOINT_DISABLE", "1");
-        builder.environment().put("TF_REGISTRY_DISCOVERY_RETRY", "0");
-        builder.environment().put("TF_REGISTRY_CLIENT_TIMEOUT", "10");
         var process = builder.start();
         if (!process.waitFor(MOST_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly().waitFor();

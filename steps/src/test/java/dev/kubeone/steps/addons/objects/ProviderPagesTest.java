@@ -36,9 +36,8 @@ class ProviderPagesTest {
     /** Additional test coverage, by provider. */
     private static final Map<String, String> TRIED = Map.of("aws", """
 
-            `AwsE2E` installs a cluster on lab hosts that are registered as EC2 instances in [moto](https://github.com/getmoto/moto).
-            The real AWS cloud controller manager sets each node's provider ID and zone, creates a Classic Load Balancer for a Service,
-            and deletes it with the Service.
+            `AwsDemoE2E` follows [Create a cluster on AWS](../../getting-started/aws.md) against an emulator. The real cloud controller
+            manager sets each node's provider ID and zone, creates a Classic Load Balancer for a Service, and deletes it with the Service.
             """, "hetzner", """
 
             `MachinesE2E` provisions nodes in the lab's emulated Hetzner Cloud. It uses the real machine-controller and a substitute

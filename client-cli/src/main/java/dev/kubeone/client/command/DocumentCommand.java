@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,9 +41,10 @@ final class DocumentCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var target = root.around().directory().resolve(directory);
-        var files = CommandDocuments.of(spec.root().commandLine(), format);
+        Map<String, String> files;
         try {
             Files.createDirectories(target);
+            files = CommandDocuments.of(spec.root().commandLine(), format);
             for (var file : files.entrySet()) {
                 // The default directory is shared, so another user may have placed a link there.
                 Files.writeString(

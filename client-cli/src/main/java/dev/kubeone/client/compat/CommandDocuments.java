@@ -31,21 +31,24 @@ public final class CommandDocuments {
         var files = new TreeMap<String, String>();
         var name = command.getCommandSpec().qualifiedName();
         var file = name.replace(' ', '_');
-        var help = command.getUsageMessage().stripTrailing();
         switch (format) {
-            case man -> files.put(name.replace(' ', '-') + ".1", man(command, help));
-            case md -> files.put(file + ".md", "## " + name + "\n\n```text\n" + help + "\n```\n");
-            case rest -> files.put(file + ".rst", rest(name, help));
+            case man -> files.put(name.replace(' ', '-') + ".1", man(command, help(command)));
+            case md -> files.put(file + ".md", "## " + name + "\n\n```text\n" + help(command) + "\n```\n");
+            case rest -> files.put(file + ".rst", rest(name, help(command)));
             case yaml -> files.put(file + ".yaml", DataWriter.write(page(command), OutputFormat.yaml) + "\n");
         }
         command.getSubcommands().values().forEach(subcommand -> files.putAll(of(subcommand, format)));
         return files;
     }
 
+    private static String help(CommandLine command) {
+        return command.getUsageMessage().stripTrailing();
+    }
+
     private static String man(CommandLine command, String help) {
         var name = command.getCommandSpec().qualifiedName("-");
         return ".TH \"" + name.toUpperCase(Locale.ROOT) + "\" \"1\"\n.SH NAME\n" + name + " \\- "
-                + page(command).synopsis() + "\n.SH DESCRIPTION\n.nf\n"
+                + command.getCommandSpec().usageMessage().description()[0] + "\n.SH DESCRIPTION\n.nf\n"
                 + help.replace("\\", "\\e").replace("-", "\\-").replaceAll("(?m)^[.']", "\\\\&$0") + "\n.fi\n";
     }
 

@@ -26,10 +26,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the Terraform examples with Terraform or OpenTofu, if either is installed. */
+@Isolated("providers need all cores, and the tests of commands have short timeouts")
 final class TerraformProgramTest {
     private static final Path EXAMPLES = Path.of("../docs/examples/terraform");
     private static final long MOST_SECONDS = 120;

@@ -11,6 +11,7 @@ gaps:
     effect: blocks
     reason: Weave Net is no longer maintained
     instead: deploy a CNI plugin as an addon and set external {}
+  - {path: cloudProvider.aws.region, effect: warns, reason: the control plane is not provisioned, instead: controllers use the region of their instance or of cloudProviderSpec}
   - {path: cloudProvider.aws.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
   - {path: cloudProvider.hetzner.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
   - {path: cloudProvider.kubevirt.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}

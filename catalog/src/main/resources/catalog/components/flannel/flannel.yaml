@@ -104,7 +104,7 @@ spec:
             - "--iface-regex={{ .Resources.PrivateAddressRegex }}"
             - --iface-regex=^$(NODE_ADDRESS)$
             {{- else }}
-            # The node's own address tells which interface leads to the other nodes.
+            # The node's own address selects the interface that leads to the other nodes.
             - --iface=$(NODE_ADDRESS)
             {{- end }}
             - --healthz-ip=127.0.0.1

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the Terraform examples with Terraform or OpenTofu, if either is installed. */
 @Isolated("providers need all cores, and the tests of commands have short timeouts")
@@ -40,6 +40,12 @@ final class TerraformProgramTest {
     private Path folder;
 
     private Path program;
+
+    static List<Path> examples() throws IOException {
+        try (Stream<Path> folders = Files.list(EXAMPLES)) {
+            return folders.filter(Files::isDirectory).sorted().toList();
+        }
+    }
 
     @BeforeEach
     void findTheProgram() {
@@ -63,16 +69,20 @@ final class TerraformProgramTest {
         assertThat(format.code()).as(format.said()).isZero();
     }
 
-    /** conda-forge lacks the providers of the other examples, or has versions that are too old. */
+    /** With the providers of lab/lib/opentofu.sh, no registry is used, and their examples cannot be skipped. */
     @ParameterizedTest
-    @ValueSource(strings = {"aws", "azure", "gce"})
-    void theExampleIsValid(String example) throws Exception {
+    @MethodSource("examples")
+    void everyExampleIsValid(Path example) throws Exception {
         var providers = System.getenv("KUBEONE_TERRAFORM_PROVIDERS");
-        assumeTrue(
-                providers != null,
-                "KUBEONE_TERRAFORM_PROVIDERS names no directory of providers; see lab/lib/opentofu.sh");
-        copy(EXAMPLES.resolve(example));
-        var init = run("init", "-backend=false", "-input=false", "-no-color", "-plugin-dir=" + providers);
+        var name = example.getFileName().toString();
+        copy(example);
+        var arguments = new ArrayList<>(List.of("init", "-backend=false", "-input=false", "-no-color"));
+        if (providers != null) {
+            arguments.add("-plugin-dir=" + providers);
+        }
+        var init = run(arguments.toArray(String[]::new));
+        var required = providers != null && name.matches("aws|azure|gce|none");
+        assumeTrue(required || init.code() == 0, "the provider of " + name + " is not available: not validated");
         assertThat(init.code()).as(init.said()).isZero();
 
         var validate = run("validate", "-no-color");
@@ -144,6 +154,8 @@ final class TerraformProgramTest {
         var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
         builder.redirectOutput(output.toFile());
         builder.environment().put("CHECKPOINT_DISABLE", "1");
+        builder.environment().put("TF_REGISTRY_DISCOVERY_RETRY", "0");
+        builder.environment().put("TF_REGISTRY_CLIENT_TIMEOUT", "10");
         var process = builder.start();
         if (!process.waitFor(MOST_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly().waitFor();

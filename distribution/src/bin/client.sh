@@ -76,6 +76,9 @@ if [ -n "$archive" ]; then
   if [ -s "$archive" ]; then share=$use$archive; else make_archive; fi
 fi
 
+# Without the optimizing compiler, "kubeconfig generate" needs ten times as long for its RSA key.
+case " $* " in *" generate "*) quick="$quick -XX:TieredStopAtLevel=4" ;; esac
+
 # Show JVM errors, but suppress warnings about an incompatible archive.
 # shellcheck disable=SC2086 # one word per option
 exec "$java" $quick ${share:+$at_its_place "$share"} -Xlog:disable -Xlog:all=error:stderr \

@@ -30,10 +30,14 @@ ask_source() {
   local said code=0 trust=--no-insecure kinds=application/vnd.oci.image.index.v1+json,application/vnd.oci.image.manifest.v1+json
   kinds+=,application/vnd.docker.distribution.manifest.list.v2+json,application/vnd.docker.distribution.manifest.v2+json
   if [[ $BRINGS_CA == true || $1 == */v2/* ]]; then trust=--insecure; fi
-  said=$(curl "$trust" -sSL -o /dev/null -w '%{http_code} %{time_connect}' --max-time "${2:-8}" -H "Accept: $kinds" "$1" 2>&1) || code=$?
-  # A timeout after the TCP handshake is not caused by DNS or the firewall.
-  if ((code == 28)) && [[ ${said##* } == *[1-9]* ]]; then
-    if [[ -z ${2:-} ]]; then ask_source "$1" 30; else say unreachable "$1 (connected, but no response within $2 s)"; fi
+  said=$(curl "$trust" -sSL -o /dev/null -w '%{http_code} %{time_connect}' --connect-timeout 15 --max-time "${2:-8}" \
+    -H "Accept: $kinds" "$1" 2>&1) || code=$?
+  if ((code == 28)) && [[ -z ${2:-} ]]; then
+    # All hosts ask at once, and curl can report a slow TLS handshake as a failure to connect.
+    ask_source "$1" 30
+  elif ((code == 28)) && [[ ${said##* } == *[1-9]* ]]; then
+    # A timeout after the TCP handshake is not caused by DNS or the firewall.
+    say unreachable "$1 (connected, but no response within $2 s)"
   elif ((code != 0)); then
     say unreachable "$1 ($(sed -nE 's/ after [0-9]+ m[a-z]*//; s,//[^/]*@,//,; s/.*curl: \([0-9]+\) //p' <<<"$said"))"
   elif [[ $said == 404\ * && $1 == */manifests/* ]]; then

@@ -42,6 +42,7 @@ class PackagesCheckTest {
         0.000000 | 99 | the host cannot reach https://example.test (Timed out)
         0.004000 | 99 | could not check https://example.test (connected, but no response within 30 s)
         0.004000 | 30 | ''
+        0.000000 | 30 | ''
         """)
     void aSlowSourceIsNotReportedAsBlocked(String connected, int neededSeconds, String blocker) {
         host.input("SOURCES", "https://example.test")

@@ -3,6 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.manifest.Taint;
+import dev.kubeone.steps.step.Reads;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -33,53 +34,55 @@ final class ApiReading {
     }
 
     ApiFacts facts() {
+        // The first request opens the connection, which the others share.
         var version = client.getKubernetesVersion().getGitVersion().replaceFirst("^v", "");
-        var nodes = Pages.of(client.nodes()).map(ApiReading::node).toList();
-        var state = client.configMaps()
-                .inNamespace(Fabric8ClusterApi.SYSTEM)
-                .withName(Fabric8ClusterApi.STATE)
-                .get();
-        var etcd =
-                client
-                        .pods()
+        try (var reads = new Reads()) {
+            var nodes = reads.start(
+                    () -> Pages.of(client.nodes()).map(ApiReading::node).toList());
+            var etcd = reads.start(this::etcdMembers);
+            var sets = reads.start(this::sets);
+            var releases = reads.start(() -> ReleaseRecords.ofManifests(client));
+            var applied = reads.start(() -> configMap(Fabric8ClusterApi.STATE));
+            return ApiFacts.NONE.toBuilder()
+                    .reachable(true)
+                    .version(version)
+                    .endpoint(endpoint())
+                    .nodes(nodes.get())
+                    .etcdMembers(etcd.get())
+                    .components(sets.get())
+                    .releases(releases.get())
+                    .applied(applied.get())
+                    .build();
+        }
+    }
+
+    private List<String> etcdMembers() {
+        return Pages.of(client.pods().inNamespace(Fabric8ClusterApi.SYSTEM).withLabel("component", "etcd"))
+                .filter(pod -> ready(pod) || (running(pod) && notYetAsked(pod)))
+                .map(pod -> pod.getSpec().getNodeName())
+                .sorted()
+                .toList();
+    }
+
+    private List<String> sets() {
+        return Pages.of(client.configMaps()
                         .inNamespace(Fabric8ClusterApi.SYSTEM)
-                        .withLabel("component", "etcd")
-                        .list()
-                        .getItems()
-                        .stream()
-                        .filter(pod -> ready(pod) || (running(pod) && notYetAsked(pod)))
-                        .map(pod -> pod.getSpec().getNodeName())
-                        .sorted()
-                        .toList();
-        var sets = client
-                .configMaps()
-                .inNamespace(Fabric8ClusterApi.SYSTEM)
-                .withLabel(ApplySet.NAME_LABEL)
-                .list()
-                .getItems()
-                .stream()
+                        .withLabel(ApplySet.NAME_LABEL))
                 .map(parent -> parent.getMetadata().getLabels().get(ApplySet.NAME_LABEL))
                 .toList();
-        return ApiFacts.NONE.toBuilder()
-                .reachable(true)
-                .version(version)
-                .endpoint(endpoint())
-                .nodes(nodes)
-                .etcdMembers(etcd)
-                .components(sets)
-                .releases(ReleaseRecords.ofManifests(client))
-                .applied(state == null ? Map.of() : nonNull(state.getData()))
-                .build();
+    }
+
+    private Map<String, String> configMap(String name) {
+        var found = client.configMaps()
+                .inNamespace(Fabric8ClusterApi.SYSTEM)
+                .withName(name)
+                .get();
+        return found == null ? Map.of() : nonNull(found.getData());
     }
 
     /** A pattern also finds the endpoint in a configuration that an edit has left unparsable. */
     private String endpoint() {
-        var kubeadm = client.configMaps()
-                .inNamespace(Fabric8ClusterApi.SYSTEM)
-                .withName("kubeadm-config")
-                .get();
-        var found = ENDPOINT.matcher(
-                kubeadm == null ? "" : nonNull(kubeadm.getData()).getOrDefault("ClusterConfiguration", ""));
+        var found = ENDPOINT.matcher(configMap("kubeadm-config").getOrDefault("ClusterConfiguration", ""));
         return found.find() ? found.group(1) : "";
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.kubernetes.KubeadmAddons;
 import dev.kubeone.steps.kubernetes.KubeadmObject;
+import dev.kubeone.steps.step.Reads;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Gettable;
@@ -23,26 +24,35 @@ record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
             var deployments = client.apps().deployments().inNamespace(system);
             var daemonSets = client.apps().daemonSets().inNamespace(system);
             var configMaps = client.configMaps().inNamespace(system);
-            var whole = Stream.of(missing(deployments, "coredns"), missing(daemonSets, KubeProxySettings.NAME))
-                    .flatMap(Optional::stream)
-                    .toList();
-            var configuration = Stream.of("coredns", KubeProxySettings.NAME)
-                    .filter(name -> !whole.contains(name))
-                    .flatMap(name -> missing(configMaps, name).stream())
-                    .map(name -> "ConfigMap " + name);
-            var kubeadms = Stream.of(missing(configMaps, "kubeadm-config"), missing(configMaps, "kubelet-config"))
-                    .flatMap(Optional::stream);
-            var rights = KubeadmObject.of(version).stream()
-                    .filter(object ->
-                            missing(among(client, object.kind()), object.name()).isPresent())
-                    .map(KubeadmObject::path);
-            var info = missing(client.configMaps().inNamespace("kube-public"), "cluster-info");
-            var missing = Stream.of(whole.stream(), configuration, kubeadms, rights, info.stream())
-                    .flatMap(names -> names)
-                    .map(Difference::missing);
-            return Stream.concat(missing, DnsService.differences(client).stream())
-                    .toList();
+            try (var reads = new Reads()) {
+                var rights = reads.start(() -> missingRights(client, version));
+                var dns = reads.start(() -> DnsService.differences(client));
+                var kubeadms = reads.start(
+                        () -> Stream.of(missing(configMaps, "kubeadm-config"), missing(configMaps, "kubelet-config"))
+                                .flatMap(Optional::stream));
+                var whole = Stream.of(missing(deployments, "coredns"), missing(daemonSets, KubeProxySettings.NAME))
+                        .flatMap(Optional::stream)
+                        .toList();
+                var configuration = Stream.of("coredns", KubeProxySettings.NAME)
+                        .filter(name -> !whole.contains(name))
+                        .flatMap(name -> missing(configMaps, name).stream())
+                        .map(name -> "ConfigMap " + name);
+                var info = missing(client.configMaps().inNamespace("kube-public"), "cluster-info");
+                var missing = Stream.of(whole.stream(), configuration, kubeadms.get(), rights.get(), info.stream())
+                        .flatMap(names -> names)
+                        .map(Difference::missing);
+                return Stream.concat(missing, dns.get().stream()).toList();
+            }
         });
+    }
+
+    private static Stream<String> missingRights(KubernetesClient client, String version) {
+        return ParallelQueries.map(
+                        KubeadmObject.of(version),
+                        object -> missing(among(client, object.kind()), object.name())
+                                .map(name -> object.path()))
+                .stream()
+                .flatMap(Optional::stream);
     }
 
     private static Nameable<? extends Gettable<?>> among(KubernetesClient client, KubeadmObject.Kind kind) {

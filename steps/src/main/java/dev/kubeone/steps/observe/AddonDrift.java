@@ -19,6 +19,7 @@ import dev.kubeone.steps.secrets.MachineCredentials;
 import dev.kubeone.steps.secrets.ResolvedReferences;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.services.ConfigureKubeProxy;
+import dev.kubeone.steps.step.Reads;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,6 +53,29 @@ public final class AddonDrift {
 
     private static ApiFacts compare(
             ClusterApi api, ApiFacts facts, ApiRequest request, Components components, Secrets secrets) {
+        var manifest = request.manifest();
+        try (var reads = new Reads()) {
+            var cloud = reads.start(() -> credentials(api, request, secrets));
+            var machines = reads.start(() -> machineCredentials(api, request, secrets));
+            var proxy = reads.start(() -> kubeProxy(api, KubeProxyDocument.stated(manifest)));
+            var kubeadms = reads.start(() -> missing(api, facts.version(), manifest));
+            var lost = reads.start(() -> UnmanagedValues.lost(
+                    api.releases(), manifest, request.files().named()));
+            var compared = compareSets(api, facts, request, components, secrets);
+            var drift = new TreeMap<>(compared.objectDrift());
+            drift.put(CloudCredentials.ADDON, cloud.get());
+            drift.put(MachineCredentials.ADDON, machines.get());
+            drift.put(ConfigureKubeProxy.NAME, proxy.get());
+            drift.put(RestoreAddons.NAME, kubeadms.get());
+            drift.values().removeIf(List::isEmpty);
+            return compared.withObjectDrift(drift).toBuilder()
+                    .lostValues(lost.get())
+                    .build();
+        }
+    }
+
+    private static ApiFacts compareSets(
+            ClusterApi api, ApiFacts facts, ApiRequest request, Components components, Secrets secrets) {
         var most = request.allDifferences() ? Integer.MAX_VALUE : MOST;
         var drift = new TreeMap<String, List<Difference>>();
         var cloud = Components.opensCloud(request.manifest(), request.files(), secrets);
@@ -69,16 +93,9 @@ public final class AddonDrift {
         drift.replaceAll((name, differences) -> differences.stream()
                 .map(each -> Difference.of(each.path(), redactor.redact(each.is()), redactor.redact(each.should())))
                 .toList());
-        drift.put(CloudCredentials.ADDON, credentials(api, request, secrets));
-        drift.put(MachineCredentials.ADDON, machineCredentials(api, request, secrets));
-        drift.put(ConfigureKubeProxy.NAME, kubeProxy(api, KubeProxyDocument.stated(request.manifest())));
-        drift.put(RestoreAddons.NAME, missing(api, facts.version(), request.manifest()));
-        drift.values().removeIf(List::isEmpty);
         return facts.withObjectDrift(drift).toBuilder()
                 .leftovers(comparison.leftovers())
                 .helmOwned(comparison.helmOwned())
-                .lostValues(UnmanagedValues.lost(
-                        api.releases(), request.manifest(), request.files().named()))
                 .build();
     }
 

@@ -5,9 +5,7 @@ import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.SafetyFacts;
-import dev.kubeone.model.facts.SafetyFacts.ApiUse;
 import dev.kubeone.model.facts.SafetyFacts.BudgetFacts;
-import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
 import dev.kubeone.model.manifest.DrainPolicy;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.steps.drain.Drain;
@@ -20,10 +18,10 @@ import dev.kubeone.steps.kubernetes.pods.NodePod;
 import dev.kubeone.steps.kubernetes.pods.Workload;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Parallel;
+import dev.kubeone.steps.step.Reads;
 import dev.kubeone.steps.step.ScriptReport;
 import dev.kubeone.steps.versions.DnsMigration;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -46,28 +44,31 @@ public final class SafetyObserver {
     /** @param controlPlanes the control planes that have the cluster's credentials */
     public SafetyFacts observe(
             ClusterApi api, List<NodeFacts> nodes, List<HostConfig> controlPlanes, DrainPolicy drain) {
-        var etcd = new ArrayList<EtcdFacts>();
-        var deprecated = new ArrayList<ApiUse>();
-        for (var state : states(controlPlanes)) {
-            etcd.add(state.etcd());
-            deprecated.addAll(state.deprecatedApis());
+        try (var reads = new Reads()) {
+            var unavailable = reads.start(() -> unavailable(api));
+            var withoutServer = reads.start(api.workloads()::webhooksWithoutServer);
+            var onOneNode = reads.start(api.workloads()::webhooksOnOneNode);
+            var settings = reads.start(() -> kubeadmSettings(api));
+            var refusal = reads.start(api.workloads()::whyNoControlPlanePods);
+            var states = reads.start(() -> states(controlPlanes));
+            var pods = api.drains().podsOn(nodes.stream().map(NodeFacts::name).toList());
+            var budgets = api.drains().budgets();
+            var contents = contents(
+                    api, budgets, pods.values().stream().flatMap(List::stream).toList());
+            return new SafetyFacts(
+                    budgets(budgets, pods),
+                    unavailable.get(),
+                    states.get().stream()
+                            .flatMap(state -> state.deprecatedApis().stream())
+                            .toList(),
+                    states.get().stream().map(ControlPlaneState::etcd).toList(),
+                    withoutServer.get(),
+                    onOneNode.get(),
+                    settings.get(),
+                    refusal.get(),
+                    forbidden(pods, drain),
+                    contents);
         }
-        var pods = api.drains().podsOn(nodes.stream().map(NodeFacts::name).toList());
-        var budgets = api.drains().budgets();
-        return new SafetyFacts(
-                budgets(budgets, pods),
-                unavailable(api),
-                deprecated,
-                etcd,
-                api.workloads().webhooksWithoutServer(),
-                api.workloads().webhooksOnOneNode(),
-                kubeadmSettings(api),
-                api.workloads().whyNoControlPlanePods(),
-                forbidden(pods, drain),
-                contents(
-                        api,
-                        budgets,
-                        pods.values().stream().flatMap(List::stream).toList()));
     }
 
     /** Only the state of etcd, which needs nothing but SSH. */

@@ -23,11 +23,7 @@ public final class Parallel {
         if (questions.size() < 2) {
             return questions.stream().map(ask).toList();
         }
-        var threads = Executors.newFixedThreadPool(Math.min(most, questions.size()), task -> {
-            var thread = new Thread(task, "side-by-side");
-            thread.setDaemon(true);
-            return thread;
-        });
+        var threads = Executors.newFixedThreadPool(Math.min(most, questions.size()), Parallel::thread);
         try {
             var asked = questions.stream()
                     .<Callable<R>>map(question -> () -> ask.apply(question))
@@ -38,12 +34,19 @@ public final class Parallel {
             }
             return answers;
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException failed) {
-                throw failed;
-            }
-            throw new IllegalStateException(e.getCause());
+            throw cause(e);
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    static Thread thread(Runnable task) {
+        var thread = new Thread(task, "side-by-side");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    static RuntimeException cause(ExecutionException e) {
+        return e.getCause() instanceof RuntimeException failed ? failed : new IllegalStateException(e.getCause());
     }
 }

@@ -1,6 +1,7 @@
 package dev.kubeone.hosts.ssh;
 
 import dev.kubeone.hosts.HostException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -127,11 +128,12 @@ final class ExecChannel implements Shell.Channel {
         });
     }
 
-    private static void close(Session session) {
+    /** Waits a round trip for the host's acknowledgment. */
+    static void close(Closeable channel) {
         try {
-            session.close();
+            channel.close();
         } catch (IOException e) {
-            LOG.debug("Error closing SSH session: {}", e.toString());
+            LOG.debug("Error closing an SSH channel: {}", e.toString());
         }
     }
 }

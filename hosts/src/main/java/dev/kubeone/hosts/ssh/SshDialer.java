@@ -124,6 +124,8 @@ final class SshDialer {
         keepAlive.setMaxAliveCount(KEEP_ALIVES_WITHOUT_ANSWER);
         if (at.bastion() == null) {
             client.connect(at.host(), at.port());
+            // Otherwise a small packet waits for a round trip whenever another channel has just sent one.
+            client.getSocket().setTcpNoDelay(true);
         } else {
             client.connectVia(
                     bastions.apply(at.bastion()).opened(bastion -> bastion.newDirectConnection(at.host(), at.port())));

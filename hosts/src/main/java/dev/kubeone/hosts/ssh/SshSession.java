@@ -78,9 +78,8 @@ final class SshSession implements HostSession {
 
     private boolean permitted(String remoteHost, int remotePort) {
         try {
-            connection
-                    .opened(client -> client.newDirectConnection(remoteHost, remotePort))
-                    .close();
+            var channel = connection.opened(client -> client.newDirectConnection(remoteHost, remotePort));
+            threads.execute(() -> ExecChannel.close(channel));
             return true;
         } catch (OpenFailException e) {
             return e.getReason() != OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED;

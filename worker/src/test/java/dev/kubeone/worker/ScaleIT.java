@@ -99,7 +99,7 @@ class ScaleIT {
 
     private Figures measure(String what, int hosts, List<KubeOneCluster> clusters) throws IOException {
         var home = Files.createDirectories(folder.resolve(what.replace(' ', '-')));
-        var environment = Map.of("KUBEONE_PAYLOADS", "file:" + home.resolve("payloads"), "_JAVA_OPTIONS", "-Xmx700m");
+        var environment = Map.of("KUBEONE_PAYLOADS", "file:" + home.resolve("payloads"), "_JAVA_OPTIONS", "-Xmx512m");
         try (var site = new Site(home, 20, environment)) {
             site.startWorker();
             site.awaitWorker();

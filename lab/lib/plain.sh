@@ -3,7 +3,7 @@
 #          It is also a minimal example of the required steps.
 # Usage:   plain.sh install | upgrade
 # Inputs:  see settings.sh; LAB_PREFIX and LAB_FIRST as passed to "lab up 3 1"; LAB_KUBERNETES: the target
-#          version (default 1.34.3); LAB_CONTROL_PLANES: if "lab up" was given another number than 3. If the first control plane has
+#          version (default 1.34.3); LAB_CONTROL_PLANES, LAB_WORKERS: if "lab up" was given other numbers. If the first control plane has
 #          /root/kubeadm.yaml, kubeadm init uses it.
 # Effect:  installs or upgrades the cluster and prints the duration of each phase. The kubeconfig is kept in the cache.
 set -euo pipefail
@@ -14,13 +14,13 @@ prefix=${LAB_PREFIX:-}
 version=v${LAB_KUBERNETES:-1.34.3}
 endpoint=$subnet_prefix.${LAB_FIRST:-10}:6443
 leader=${prefix}cp-1
-worker=${prefix}w-1
 containerd=containerd.io options=""
 # A cluster of 1.30 has the containerd of its time. kubeadm's preflight checks need crictl in that release, and the mirror has none.
 if [[ $version == v1.30.* ]]; then containerd='containerd.io=1.*' options=--skip-phases=preflight; fi
-followers=()
+followers=() workers=()
 for ((n = 2; n <= ${LAB_CONTROL_PLANES:-3}; n++)); do followers+=("${prefix}cp-$n"); done
-hosts=("$leader" "${followers[@]}" "$worker")
+for ((n = 1; n <= ${LAB_WORKERS:-1}; n++)); do workers+=("${prefix}w-$n"); done
+hosts=("$leader" "${followers[@]}" "${workers[@]}")
 folder=$cache/plain
 admin=$folder/${prefix}admin.conf
 log=$folder/${prefix}output.log
@@ -149,7 +149,7 @@ install_cluster() {
   timed "kubeadm init" init
   timed "pod network, CoreDNS" network
   for host in "${followers[@]}"; do timed "join $host" join "$host" control-plane; done
-  timed "join $worker" join "$worker"
+  for host in "${workers[@]}"; do timed "join $host" join "$host"; done
   timed "all nodes Ready" kubectl wait --for=condition=Ready --timeout=180s node --all
   timed "workload, service" workload
 }
@@ -157,7 +157,7 @@ install_cluster() {
 upgrade_cluster() {
   local host
   timed "upgrade $leader" upgrade_host "$leader" kubeadm upgrade apply --yes "$version"
-  for host in "${followers[@]}" "$worker"; do
+  for host in "${followers[@]}" "${workers[@]}"; do
     timed "upgrade $host" upgrade_host "$host" kubeadm upgrade node
   done
 }

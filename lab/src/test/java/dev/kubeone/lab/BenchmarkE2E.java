@@ -9,18 +9,22 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Installs and upgrades three control planes and a worker, alternately with a plain kubeadm script and with the product.
+ * Installs and upgrades three control planes and {@link #WORKERS} worker nodes, alternately with a baseline and with this build.
  * Each upgrade runs with ten requests per second through the load balancer and a Deployment that has a disruption
  * budget. Writes one line per figure and round to {@code lab/target/bench.tsv}, from which {@code lab/bench} prints the
  * medians.
@@ -31,6 +35,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BenchmarkE2E {
     private static final String FROM = "1.33.4";
     private static final String TO = "1.34.3";
+    private static final int WORKERS = Integer.getInteger("kubeone.workers", 1);
+
+    /** "script", a commit, or "nearby" to compare distant hosts with nearby ones. */
+    private static final String BASELINE = System.getProperty("kubeone.baseline", "script");
+
+    private static final Duration DISTANCE = Duration.ofMillis(100);
+    private static final Path THIS_BUILD = Checkout.CLIENT.getParent();
     private static final int PER_SECOND = 10;
     private static final Path FIGURES = Checkout.ROOT.resolve("lab/target/bench.tsv");
     private static final String READY_SINCE =
@@ -69,26 +80,77 @@ class BenchmarkE2E {
         return IntStream.rangeClosed(1, Integer.getInteger("kubeone.rounds", 1));
     }
 
-    /** Each round is a separate test, because two rounds exceed the time limit of one. */
+    /** Each install and upgrade has its own time limit, which grows with the number of worker nodes. */
     @ParameterizedTest
     @MethodSource("rounds")
+    @Timeout(value = 2, unit = TimeUnit.HOURS)
     void noRequestFailsAndTheWorkloadStaysWithinItsBudget(int round) throws IOException {
         System.out.println("round " + round);
         var softly = new SoftAssertions();
+        switch (BASELINE) {
+            case "script" -> againstScript(softly);
+            case "nearby" -> againstNearbyHosts();
+            default -> againstCommit(softly);
+        }
+        softly.assertAll();
+    }
+
+    private static void againstCommit(SoftAssertions softly) throws IOException {
+        var theirs = product(Checkout.released(BASELINE), softly);
+        var ours = product(THIS_BUILD, softly);
+        report("upgrade", ours.upgrade(), theirs.upgrade().took());
+        report("install", ours.install(), theirs.install().took());
+    }
+
+    private static void againstNearbyHosts() throws IOException {
+        var nearby = relayed(Duration.ZERO);
+        var distant = relayed(DISTANCE);
+        report("plan", distant.plan(), nearby.plan().took());
+        report("install", distant.install(), nearby.install().took());
+    }
+
+    private record Relayed(Time install, Time plan) {}
+
+    /** The plan's time is the median of five, after three that warm up the worker. */
+    private static Relayed relayed(Duration roundTrip) {
+        try (var cluster = new LabCluster(3, WORKERS, Map.of());
+                var relays = new DistantHosts(roundTrip);
+                var cpu = new HostCpu(cluster.hosts().names())) {
+            var manifest = cluster.write("relayed", relays.relayed(manifest(cluster.hosts())));
+            var install = install(cluster, cpu, manifest);
+            var plans = new ArrayList<Time>();
+            while (plans.size() < 8) {
+                plans.add(timed(
+                        cpu,
+                        () -> assertThat(cluster.client("plan", "-m", manifest.toString())
+                                        .mustSucceed()
+                                        .output())
+                                .contains("Nothing to do")));
+            }
+            return new Relayed(
+                    install,
+                    plans.stream()
+                            .skip(3)
+                            .sorted(Comparator.comparing(Time::took))
+                            .toList()
+                            .get(2));
+        }
+    }
+
+    private static void againstScript(SoftAssertions softly) throws IOException {
         var plain = plain();
-        var ours = ours(softly);
+        var ours = product(THIS_BUILD, softly);
         report("upgrade", ours.upgrade(), plain.upgrade().took());
         report("install", ours.install(), plain.install().took());
         softly.assertThat(ours.upgrade().took().toSeconds())
                 .isLessThanOrEqualTo((long) (MOST * plain.upgrade().took().toSeconds()));
         softly.assertThat(ours.badShare()).isLessThanOrEqualTo(plain.badShare());
-        softly.assertAll();
     }
 
     private static Times plain() {
-        try (var hosts = new LabHosts(3, 1);
+        try (var hosts = new LabHosts(3, WORKERS);
                 var cpu = new HostCpu(hosts.names())) {
-            var plain = new PlainCluster(hosts, 3);
+            var plain = new PlainCluster(hosts, 3, WORKERS);
             var install = timed(cpu, () -> plain.run("install", FROM));
             if (firstPlain != null) {
                 return new Times(install, firstPlain.upgrade(), firstPlain.badShare());
@@ -103,27 +165,38 @@ class BenchmarkE2E {
         }
     }
 
-    private static Times ours(SoftAssertions softly) throws IOException {
-        try (var cluster = new LabCluster(3, 1, Map.of());
+    /** The same pod network and components as the plain script, plus metrics-server. */
+    private static String manifest(LabHosts hosts) {
+        return hosts.manifest("bench").replace("flannel: {}", "external: {}") + "addons: {path: " + Checkout.ROOT
+                + "/lab/addons}\nfeatures: {nodeLocalDNS: {deploy: false}}\nupgrade: {maxUnavailable: 25%}\n";
+    }
+
+    private static Time install(LabCluster cluster, HostCpu cpu, Path manifest) {
+        var hosts = cluster.hosts();
+        var began = Instant.now();
+        try (var client = cluster.startInstall(manifest)) {
+            client.await(Duration.ofMinutes(7L + WORKERS)).mustSucceed();
+        }
+        var install = new Time(cpu, began, lastReady(hosts));
+        System.out.println(cluster.client("history", "bench").output());
+        System.out.println(hosts.onHost(hosts.controlPlane(1), FIRST_STARTS));
+        hosts.onHost(
+                hosts.controlPlane(1),
+                "kubectl --kubeconfig /etc/kubernetes/admin.conf wait --for=condition=Ready pods --all -A --timeout=180s");
+        return install;
+    }
+
+    private static Times product(Path binaries, SoftAssertions softly) {
+        try (var cluster = new LabCluster(new LabHosts(3, WORKERS), Map.of(), binaries);
                 var cpu = new HostCpu(cluster.hosts().names())) {
             var hosts = cluster.hosts();
-            // The same pod network and components as the plain script, plus metrics-server.
-            var text = hosts.manifest("bench").replace("flannel: {}", "external: {}") + "addons: {path: "
-                    + Checkout.ROOT + "/lab/addons}\nfeatures: {nodeLocalDNS: {deploy: false}}\n";
-            var old = cluster.write("old", text.replace(TO, FROM));
-            var began = Instant.now();
-            cluster.install(old).mustSucceed();
-            var install = new Time(cpu, began, lastReady(hosts));
-            System.out.println(cluster.client("history", "bench").output());
-            System.out.println(hosts.onHost(hosts.controlPlane(1), FIRST_STARTS));
-            hosts.onHost(
-                    hosts.controlPlane(1),
-                    "kubectl --kubeconfig /etc/kubernetes/admin.conf wait --for=condition=Ready pods --all -A --timeout=180s");
+            var text = manifest(hosts);
+            var install = install(cluster, cpu, cluster.write("old", text.replace(TO, FROM)));
             try (var probe = new ApiProbe(hosts, PER_SECOND);
                     var workload = new GuardedWorkload(hosts, probe::get)) {
                 var upgrade = timed(cpu, () -> {
                     try (var client = cluster.startUpgrade(cluster.write("new", text))) {
-                        client.await(Duration.ofMinutes(20)).mustSucceed();
+                        client.await(Duration.ofMinutes(19L + WORKERS)).mustSucceed();
                     }
                 });
                 print("start-upgrade", probe, workload);
@@ -139,7 +212,7 @@ class BenchmarkE2E {
     private static Instant lastReady(LabHosts hosts) {
         var conditions =
                 hosts.onHost(hosts.controlPlane(1), READY_SINCE).lines().toList();
-        assertThat(conditions).hasSize(4).allMatch(line -> line.startsWith("True "));
+        assertThat(conditions).hasSize(3 + WORKERS).allMatch(line -> line.startsWith("True "));
         return Instant.parse(Collections.max(conditions).substring("True ".length()))
                 .plusSeconds(1);
     }

@@ -45,8 +45,7 @@ final class RoundTrips implements Interceptor {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
             stalled = held.isEmpty() || anyCanContinue() ? 0 : stalled + 1;
             if (stalled == SAMPLES) {
-                var turns = List.copyOf(held);
-                held.removeAll(turns);
+                var turns = Stream.generate(held::remove).limit(held.size()).toList();
                 turns.forEach(turn -> turn.complete(null));
                 trips.add(turns.size());
                 stalled = 0;

@@ -72,7 +72,8 @@ final class ApiReading {
                 .toList();
     }
 
-    private Map<String, String> configMap(String name) {
+    /** Returns the data of a ConfigMap in kube-system, which is empty if the ConfigMap does not exist. */
+    Map<String, String> configMap(String name) {
         var found = client.configMaps()
                 .inNamespace(Fabric8ClusterApi.SYSTEM)
                 .withName(name)

@@ -51,14 +51,8 @@ record Fabric8ControlPlanes(ApiCalls api) implements ControlPlanes {
     }
 
     private String configMap(String name, String key) {
-        return api.call("read ConfigMap kube-system/" + name, client -> {
-            var found = client.configMaps()
-                    .inNamespace("kube-system")
-                    .withName(name)
-                    .get();
-            return found == null || found.getData() == null
-                    ? ""
-                    : found.getData().getOrDefault(key, "");
-        });
+        return api.call(
+                "read ConfigMap kube-system/" + name,
+                client -> new ApiReading(client).configMap(name).getOrDefault(key, ""));
     }
 }

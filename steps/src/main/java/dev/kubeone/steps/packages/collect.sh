@@ -33,7 +33,7 @@ ask_source() {
   said=$(curl "$trust" -sSL -o /dev/null -w '%{http_code} %{time_connect}' --connect-timeout 15 --max-time "${2:-8}" \
     -H "Accept: $kinds" "$1" 2>&1) || code=$?
   if ((code == 28)) && [[ -z ${2:-} ]]; then
-    # All hosts ask at once, and curl can report a slow TLS handshake as a failure to connect.
+    # All hosts ask at once, so one timeout does not show that the source is unreachable.
     ask_source "$1" 30
   elif ((code == 28)) && [[ ${said##* } == *[1-9]* ]]; then
     # A timeout after the TCP handshake is not caused by DNS or the firewall.

@@ -26,6 +26,9 @@ public record Job(
         long fence,
         String scope,
         Duration timeout) {
+    /** For a job without secrets, which starts one round trip sooner. */
+    public static final Supplier<Map<String, Secret>> NO_SECRETS = Map::of;
+
     public Job {
         environment = Map.copyOf(environment);
     }

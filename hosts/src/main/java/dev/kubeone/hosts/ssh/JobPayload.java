@@ -34,7 +34,9 @@ final class JobPayload {
                 "JOB_UNIT", UNIT,
                 "JOB_ATTEMPT", Integer.toString(attempt),
                 "JOB_OFFSET", Long.toString(offset));
-        return (ShellText.assignments(parameters) + RUNNER).getBytes(StandardCharsets.UTF_8);
+        var secrets = Map.of("JOB_HAS_SECRETS", Boolean.toString(!job.secrets().equals(Job.NO_SECRETS)));
+        return (ShellText.assignments(parameters) + ShellText.assignments(secrets) + RUNNER)
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private static void check(Pattern pattern, String text, String what) {

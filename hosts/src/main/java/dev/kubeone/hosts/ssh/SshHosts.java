@@ -59,7 +59,7 @@ public final class SshHosts implements Hosts {
         return connections.values().stream().filter(SshConnection::isOpen).count();
     }
 
-    private SshConnection connection(HostAddress address) {
+    SshConnection connection(HostAddress address) {
         return connections.computeIfAbsent(address, at -> new SshConnection(at, dialer, threads, closed));
     }
 

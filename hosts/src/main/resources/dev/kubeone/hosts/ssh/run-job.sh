@@ -3,6 +3,7 @@
 # Inputs:  JOB_ID JOB_NAME JOB_SCOPE JOB_FENCE JOB_TIMEOUT as in the Job record,
 #          JOB_SCRIPT JOB_ENV JOB_UNIT the contents of the job's files,
 #          JOB_ATTEMPT JOB_OFFSET the output that the client has already read (0 0: none),
+#          JOB_HAS_SECRETS "true" to request them before the job starts,
 #          stdin: the secrets on request, then a heartbeat line every few seconds.
 # Effect:  the ledger /var/lib/kubeone and the unit kubeone-$JOB_ID.service. Prints one status
 #          line (fenced, stopping, recorded or follow; optionally preceded by secrets), then output,
@@ -165,19 +166,19 @@ mkdir -p "$ledger/jobs" "$ledger/fences" /run/kubeone
 enter
 check_fence
 read_state
-if must_start; then
-  if [[ $state == cut ]]; then leave_if_stopping; fi
+if [[ $state == cut ]]; then leave_if_stopping; fi
+if must_start && [[ $JOB_HAS_SECRETS == true ]]; then
   # Release the lock while the client collects its secrets, then check the state again.
   leave
   ask_for_secrets
   enter
   check_fence
   read_state
-  if must_start; then
-    start
-    state=running
-    forget_old 9>&- >/dev/null 2>&1 </dev/null &
-  fi
+fi
+if must_start; then
+  start
+  state=running
+  forget_old 9>&- >/dev/null 2>&1 </dev/null &
 fi
 leave
 secret_env=

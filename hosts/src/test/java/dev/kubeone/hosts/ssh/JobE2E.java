@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -67,6 +69,26 @@ class JobE2E {
     private SshHosts newHosts() {
         return new SshHosts(
                 SshOptions.withKnownHosts(directory.resolve("known_hosts")).acceptingNewHostKeys());
+    }
+
+    @Test
+    void aJobTakesAsFewRoundTripsAsACommandUnlessItHasSecrets() {
+        var trips = new AtomicInteger();
+        var shell = new CountingShell(hosts.connection(LabHost.address()), trips);
+        Executor threads = work -> new Thread(work).start();
+        var script = "for n in 1 2 3; do echo $n; sleep 0.5; done";
+
+        var command = new Command("count", script, Map.of(), Duration.ofSeconds(60));
+        assertThat(new CommandRun(shell, threads, command).run().stdout()).isEqualTo("1\n2\n3\n");
+        assertThat(trips.getAndSet(0)).isEqualTo(3);
+        Map.of(job("plain", script, Map.of()), 3, job("secret", script, Map.of("A", new Secret("password"))), 4)
+                .forEach((job, expected) -> {
+                    assertThat(new JobRun(shell, threads, new CountDownLatch(1), job, line -> {})
+                                    .run()
+                                    .tail())
+                            .containsExactly("1", "2", "3");
+                    assertThat(trips.getAndSet(0)).as(job.id()).isEqualTo(expected);
+                });
     }
 
     @Test
@@ -496,6 +518,14 @@ class JobE2E {
     }
 
     private static Job job(String id, String script, Map<String, Secret> secrets) {
-        return new Job(id, "Test", script, Map.of("PLAIN", "a b"), () -> secrets, 1, "lab", Duration.ofSeconds(60));
+        return new Job(
+                id,
+                "Test",
+                script,
+                Map.of("PLAIN", "a b"),
+                secrets.isEmpty() ? Job.NO_SECRETS : () -> secrets,
+                1,
+                "lab",
+                Duration.ofSeconds(60));
     }
 }

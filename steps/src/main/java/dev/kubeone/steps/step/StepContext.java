@@ -115,7 +115,7 @@ public final class StepContext {
 
     /** Runs a script as this step's job on the host. */
     public StepResult runJob(Script script, Record environment) {
-        return runJob(script, environment, Map::of);
+        return runJob(script, environment, Job.NO_SECRETS);
     }
 
     /** Runs a script with secrets, which are resolved only if the job actually starts. */

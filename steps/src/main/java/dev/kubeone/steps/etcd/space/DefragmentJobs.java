@@ -69,7 +69,7 @@ public final class DefragmentJobs {
                 "DefragmentMember",
                 SCRIPT.text(),
                 environment,
-                Map::of,
+                Job.NO_SECRETS,
                 0,
                 SCOPE,
                 LIMIT);

@@ -17,6 +17,9 @@ public record Finding(
     /** The suffix after the host name in the ID of a finding for a node that is not Ready. */
     public static final String NOT_READY = "ready";
 
+    /** What follows the host name in the ID of a finding for an inconclusive check, before its subject. */
+    public static final String UNCHECKED = "unchecked/";
+
     /** The ID of a symptom that probe pods found, or its prefix if it names a node. */
     public static final String PROBE = "probe";
 

@@ -6,6 +6,7 @@ import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.network.Cidr;
 import dev.kubeone.model.network.IpAddress;
+import dev.kubeone.model.plan.Finding;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.BareHostGuard;
@@ -166,7 +167,7 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
         facts.apiUnreachable()
                 .filter(api -> host.ready() || host.node() == null)
                 .ifPresent(api -> report.accept(
-                        "unchecked/the-node-s-pod-range",
+                        Finding.UNCHECKED + "the-node-s-pod-range",
                         Problem.unknown("the node's pod range", api.url() + ": " + api.reason())));
     }
 

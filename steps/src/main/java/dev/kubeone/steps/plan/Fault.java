@@ -1,5 +1,6 @@
 package dev.kubeone.steps.plan;
 
+import dev.kubeone.model.plan.Finding;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -30,7 +31,7 @@ public record Fault(String id, Kind kind, Problem problem) {
     public static Fault unknown(String what, String reason) {
         var why = Problem.unknown(what, reason).why();
         return new Fault(
-                "unchecked/" + what, Kind.UNKNOWN, new Problem(why, "check the host's load, disks and network"));
+                Finding.UNCHECKED + what, Kind.UNKNOWN, new Problem(why, "check the host's load, disks and network"));
     }
 
     /** Joins the causes and the remedies of several faults. */

@@ -113,7 +113,7 @@ public final class ClusterFindings {
         facts.checks().stream()
                 .filter(fact -> fact.is(CheckFact.UNKNOWN) || fact.is(CheckFact.INCOMPLETE))
                 .forEach(fact -> found(
-                        "unchecked/" + fact.value(0).replaceAll("\\W+", "-"),
+                        Finding.UNCHECKED + fact.value(0).replaceAll("\\W+", "-"),
                         DriftKind.system,
                         host,
                         Problem.unknown(fact.value(0), fact.value(1))));

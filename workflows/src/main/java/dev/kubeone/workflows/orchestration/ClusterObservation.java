@@ -13,8 +13,10 @@ import dev.kubeone.model.messages.FindingsRequest;
 import dev.kubeone.model.messages.ManifestRecord;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.WorkerFacts;
+import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Plan;
+import dev.kubeone.model.plan.PlanBuilder;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import io.temporal.workflow.Async;
@@ -142,47 +144,52 @@ final class ClusterObservation {
 
     /**
      * Plans the remaining work after the last step. An apply checks everything again, regardless of its plan's kind;
-     * upgrade and install plans already cover everything. A host that the run changed and that does not respond is
+     * upgrade and install plans already cover everything. A host that the run changed and that may still be settling is
      * retried for a minute, because its kubelet or the pod network may have just started.
      */
     Plan whatIsLeft() {
         // The result keeps only those system findings that the plan had, so probe pods can only confirm a repair.
         var withoutProbePods = run.plan().findings().stream().noneMatch(Finding::fromProbePods);
         var left = observe(withoutProbePods, withoutProbePods, () -> {});
-        for (var more = 0;
-                more < MORE_OBSERVATIONS
-                        && ((!left.plan().nothingToDo() && silent(left.facts())) || notReady(left.plan()));
-                more++) {
+        for (var more = 0; more < MORE_OBSERVATIONS && mayImprove(left); more++) {
             Workflow.sleep(BETWEEN_OBSERVATIONS);
             left = observe(withoutProbePods, false, () -> {});
         }
-        return left.plan();
+        return reported(left.plan());
     }
 
-    /** Returns whether a host that the run changed is unreachable. */
-    private boolean silent(ClusterFacts facts) {
-        return !run.kind().toleratesUnreachableHosts()
-                && facts.hosts().stream()
-                        .filter(host -> !host.reachable())
-                        .map(HostFacts::host)
-                        .anyMatch(host -> !run.steps().quarantined().containsKey(host)
-                                && run.plan()
-                                        .steps()
-                                        .anyMatch(step -> step.host().equals(host)))
-                // Histories of older versions report the host as remaining work without retrying.
-                && Workflow.getVersion("silent-hosts-are-asked-again", Workflow.DEFAULT_VERSION, 1) == 1;
+    /** Drops new system findings, because workloads may still be starting after a repair. Earlier findings are kept. */
+    private Plan reported(Plan left) {
+        var before = run.plan().findings().stream().map(Finding::id).toList();
+        var found = left.findings().stream()
+                .filter(finding -> finding.kind() != DriftKind.system || before.contains(finding.id()))
+                .toList();
+        return PlanBuilder.builder(left).findings(found).build();
     }
 
-    /** Returns whether a node that the run changed is not Ready. A kubelet reports every ten seconds. */
-    private boolean notReady(Plan left) {
-        return left.findings().stream()
-                        .filter(finding -> finding.id().equals(finding.host() + "/" + Finding.NOT_READY))
-                        .anyMatch(finding -> !run.steps().quarantined().containsKey(finding.host())
-                                && run.plan()
-                                        .steps()
-                                        .anyMatch(step -> step.host().equals(finding.host())))
-                // Histories of older versions finish with this finding without retrying.
-                && Workflow.getVersion("repaired-nodes-are-asked-again", Workflow.DEFAULT_VERSION, 1) == 1;
+    /** Whether a changed host is unreachable, is not Ready or could not be checked. A kubelet reports every ten seconds. */
+    private boolean mayImprove(Observed left) {
+        var plan = left.plan();
+        var silent = left.facts().hosts().stream()
+                .filter(host ->
+                        !host.reachable() && !plan.nothingToDo() && !run.kind().toleratesUnreachableHosts())
+                .map(HostFacts::host);
+        var notReady = plan.findings().stream()
+                .filter(finding -> finding.id().equals(finding.host() + "/" + Finding.NOT_READY))
+                .map(Finding::host);
+        var unchecked = reported(plan).findings().stream()
+                .filter(finding -> finding.id().startsWith(finding.host() + "/" + Finding.UNCHECKED))
+                .map(Finding::host);
+        return anyChanged(silent, "silent-hosts-are-asked-again")
+                || anyChanged(notReady, "repaired-nodes-are-asked-again")
+                || anyChanged(unchecked, "inconclusive-checks-are-repeated");
+    }
+
+    /** @param version the marker that histories lack if they finished without retrying for this reason */
+    private boolean anyChanged(Stream<String> names, String version) {
+        return names.anyMatch(host -> !run.steps().quarantined().containsKey(host)
+                        && run.plan().steps().anyMatch(step -> step.host().equals(host)))
+                && Workflow.getVersion(version, Workflow.DEFAULT_VERSION, 1) == 1;
     }
 
     /** Adds the hosts to be removed, which are only known after the cluster's nodes have been listed. */

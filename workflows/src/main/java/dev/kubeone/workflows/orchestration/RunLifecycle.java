@@ -3,10 +3,7 @@ package dev.kubeone.workflows.orchestration;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.plan.Count;
-import dev.kubeone.model.plan.DriftKind;
-import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Plan;
-import dev.kubeone.model.plan.PlanBuilder;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
@@ -136,7 +133,7 @@ final class RunLifecycle {
         continuation.safePoint();
         run.enterStage("Observe again");
         enter(RunState.RUNNING, "the final observation to confirm that no changes remain");
-        var left = settled(observation.whatIsLeft());
+        var left = observation.whatIsLeft();
         observation.recordManifest(left);
         if (left.nothingToDo() && run.steps().quarantined().isEmpty()) {
             endOr(RunState.DONE, left);
@@ -160,15 +157,6 @@ final class RunLifecycle {
         return !work.isEmpty() && ran.containsAll(work)
                 ? Outcome.withoutEffect(left)
                 : Outcome.left(left, FailureKind.RUNTIME, run.steps().quarantined());
-    }
-
-    /** Drops new system findings, because workloads may still be starting after a repair. Earlier findings are kept. */
-    private Plan settled(Plan left) {
-        var before = run.plan().findings().stream().map(Finding::id).toList();
-        var found = left.findings().stream()
-                .filter(finding -> finding.kind() != DriftKind.system || before.contains(finding.id()))
-                .toList();
-        return PlanBuilder.builder(left).findings(found).build();
     }
 
     /** Finishes the run in the given state, or as DRIFT_FOUND if findings remain. */

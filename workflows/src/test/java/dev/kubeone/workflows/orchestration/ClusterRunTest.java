@@ -186,6 +186,18 @@ class ClusterRunTest {
     }
 
     @Test
+    void repeatsAnInconclusiveCheckBeforeReportingIt() {
+        var world = new FakeWorld().wants("All", lane(step("cp-1", "A")));
+        world.found.add(Finding.of(
+                "cp-1/unchecked/pod-range", DriftKind.system, "cp-1", List.of(Difference.because("timed out")), "", 0));
+
+        assertThat(new Run(world).autoApproved().end().state()).isEqualTo(RunState.DRIFT_FOUND);
+        assertThat(world.looks)
+                .filteredOn(look -> look.host().displayName().equals("cp-1"))
+                .hasSize(6);
+    }
+
+    @Test
     void retriesASilentHostInTheFinalObservation() {
         var world = new FakeWorld().wants("All", lane(step("cp-1", "A")));
         world.fails("cp-1/A", FailureKind.WAITING_FOR_DECISION);

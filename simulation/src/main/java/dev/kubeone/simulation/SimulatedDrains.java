@@ -112,4 +112,8 @@ record SimulatedDrains(ClusterStore store) implements Drains {
     public Map<String, List<String>> localVolumes() {
         return Map.of();
     }
+
+    /** Watches are not simulated, so the caller polls. */
+    @Override
+    public void watch(NodePod pod, Duration limit) {}
 }

@@ -1,5 +1,6 @@
 package dev.kubeone.simulation;
 
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.simulation.ClusterRecord.NodeSettings;
 import dev.kubeone.steps.kubernetes.Cordon;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The Node objects of a simulated cluster. */
@@ -55,6 +57,14 @@ record SimulatedNodes(ClusterStore store) implements Nodes {
                         .anyMatch(each -> each.name().equals(node) && each.ready())
                 ? Optional.empty()
                 : Optional.of("the node is not Ready");
+    }
+
+    /** Watches are not simulated, so the caller polls. */
+    @Override
+    public Optional<NodeFacts> watch(String node, Predicate<NodeFacts> condition, Duration limit) {
+        return store.cluster().facts().nodes().stream()
+                .filter(each -> each.name().equals(node))
+                .findFirst();
     }
 
     /** Serving certificates are not simulated. */

@@ -4,6 +4,7 @@ import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.steps.kubernetes.pods.Readiness;
 import dev.kubeone.steps.kubernetes.pods.Workload;
 import dev.kubeone.steps.kubernetes.pods.Workloads;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -85,4 +86,8 @@ record SimulatedWorkloads(ClusterStore store) implements Workloads {
     public List<String> imagesOfKubeOne() {
         return List.of();
     }
+
+    /** Watches are not simulated, so the caller polls. */
+    @Override
+    public void watch(Workload workload, Duration limit) {}
 }

@@ -116,7 +116,7 @@ final class ApiReading {
                 .map(spec -> spec.getHolderIdentity() + " at " + spec.getRenewTime());
     }
 
-    private static NodeFacts node(Node node) {
+    static NodeFacts node(Node node) {
         var labels = nonNull(node.getMetadata().getLabels());
         var problem = node.getStatus().getConditions().stream()
                 .filter(condition -> condition.getType().equals("Ready"))

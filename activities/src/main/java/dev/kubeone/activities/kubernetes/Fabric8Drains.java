@@ -4,6 +4,7 @@ import dev.kubeone.steps.kubernetes.pods.Budget;
 import dev.kubeone.steps.kubernetes.pods.Drains;
 import dev.kubeone.steps.kubernetes.pods.Eviction;
 import dev.kubeone.steps.kubernetes.pods.NodePod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,5 +51,16 @@ record Fabric8Drains(ApiCalls api) implements Drains {
     @Override
     public Map<String, List<String>> localVolumes() {
         return api.call("list PersistentVolumes", client -> new NodeVolumes(client).byNode());
+    }
+
+    @Override
+    public void watch(NodePod pod, Duration limit) {
+        api.run(
+                "watch pod " + pod.key(),
+                client -> Watches.until(
+                        client.pods().inNamespace(pod.namespace()).withName(pod.name()),
+                        // A StatefulSet's next pod has the same name.
+                        found -> !found.getMetadata().getUid().equals(pod.uid()) || PodReading.finished(found),
+                        limit));
     }
 }

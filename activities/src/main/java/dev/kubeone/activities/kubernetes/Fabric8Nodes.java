@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.steps.kubernetes.Cordon;
 import dev.kubeone.steps.kubernetes.Nodes;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Nodes} with the Fabric8 client. */
@@ -59,5 +61,14 @@ record Fabric8Nodes(ApiCalls api) implements Nodes {
     @Override
     public void forgetDrain(String node) {
         setMetadata(node, Map.of(), Map.of(Cordon.DRAINING + "-", ""), null);
+    }
+
+    @Override
+    public Optional<NodeFacts> watch(String node, Predicate<NodeFacts> condition, Duration limit) {
+        return api.callThatWaits("watch node " + node, limit, client -> {
+            var object = client.nodes().withName(node);
+            Watches.until(object, found -> condition.test(ApiReading.node(found)), limit);
+            return Optional.ofNullable(object.get()).map(ApiReading::node);
+        });
     }
 }

@@ -4,6 +4,7 @@ import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.steps.kubernetes.pods.Readiness;
 import dev.kubeone.steps.kubernetes.pods.Workload;
 import dev.kubeone.steps.kubernetes.pods.Workloads;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -107,5 +108,10 @@ record Fabric8Workloads(ApiCalls api) implements Workloads {
                     .sorted()
                     .toList();
         });
+    }
+
+    @Override
+    public void watch(Workload workload, Duration limit) {
+        api.run("watch " + workload.key(), client -> new WorkloadReading(client).watch(workload.key(), limit));
     }
 }

@@ -86,7 +86,7 @@ final class PodReading {
     }
 
     /** The kubelet reports a deleted pod's last phase first, and sets its grace period to 0 when it has unmounted its volumes. */
-    private static boolean finished(Pod pod) {
+    static boolean finished(Pod pod) {
         var grace = pod.getMetadata().getDeletionGracePeriodSeconds();
         return ProbePods.ended(pod) && (grace == null || grace == 0);
     }

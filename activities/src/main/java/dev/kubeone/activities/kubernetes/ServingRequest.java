@@ -26,7 +26,7 @@ import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 
 /** A kubelet's request for a serving certificate. */
 record ServingRequest(CertificateSigningRequest request) {
-    private static final String SIGNER = "kubernetes.io/kubelet-serving";
+    static final String SIGNER = "kubernetes.io/kubelet-serving";
     private static final String NODES = "system:nodes";
     private static final Set<String> USAGES = Set.of("digital signature", "key encipherment", "server auth");
 

@@ -16,7 +16,10 @@ record ServingRequests(KubernetesClient client) {
      * @throws OperatorException of kind MANIFEST if a request contains anything else
      */
     ServingCertificate approve(String node, Set<String> names) {
-        var requests = Pages.of(client.certificates().v1().certificateSigningRequests())
+        var requests = Pages.of(client.certificates()
+                        .v1()
+                        .certificateSigningRequests()
+                        .withField("spec.signerName", ServingRequest.SIGNER))
                 .map(ServingRequest::new)
                 .filter(request -> request.from(node))
                 .toList();

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -135,6 +136,18 @@ final class WorkloadReading {
         return new Outage(PodDiagnosis.withoutLogs(client).first(pods.stream()).orElse(""), nodes.toList());
     }
 
+    /** @param key as for {@link #outage} */
+    void watch(String key, Duration limit) {
+        var words = key.split("[ /]", -1);
+        if (words[0].equals("StatefulSet")) {
+            var set = client.apps().statefulSets().inNamespace(words[1]).withName(words[2]);
+            Watches.until(set, found -> available(found).why(key).isEmpty(), limit);
+        } else {
+            var deployment = client.apps().deployments().inNamespace(words[1]).withName(words[2]);
+            Watches.until(deployment, found -> available(found).why(key).isEmpty(), limit);
+        }
+    }
+
     private @Nullable Available replicas(String namespace, String name) {
         var found = client.apps()
                 .deployments()
@@ -150,12 +163,7 @@ final class WorkloadReading {
                 .inNamespace(namespace)
                 .withName(name)
                 .get();
-        return found == null
-                ? null
-                : new Available(
-                        found.getSpec().getReplicas(),
-                        found.getStatus() == null ? null : found.getStatus().getAvailableReplicas(),
-                        found.getSpec().getSelector());
+        return found == null ? null : available(found);
     }
 
     private @Nullable Available onNodes(String namespace, String name) {
@@ -165,6 +173,14 @@ final class WorkloadReading {
     }
 
     private static Available available(Deployment found) {
+        var status = found.getStatus();
+        return new Available(
+                found.getSpec().getReplicas(),
+                status == null ? null : status.getAvailableReplicas(),
+                found.getSpec().getSelector());
+    }
+
+    private static Available available(StatefulSet found) {
         var status = found.getStatus();
         return new Available(
                 found.getSpec().getReplicas(),

@@ -11,6 +11,7 @@ import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.Cordon;
 import dev.kubeone.steps.kubernetes.pods.Budget;
 import dev.kubeone.steps.kubernetes.pods.NodePod;
+import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
@@ -44,6 +45,9 @@ public final class Drain {
     private final Map<String, NodePod> lost = new LinkedHashMap<>();
     private boolean notified;
     private int staying;
+
+    /** A terminating pod, once no other pod remains to be evicted. */
+    private Optional<NodePod> awaited = Optional.empty();
 
     /** @param planned the policy to use unless an operator has since forced the drain */
     public Drain(StepContext context, String node, DrainPolicy planned) {
@@ -91,6 +95,11 @@ public final class Drain {
     /** Evicts the pods that are due and returns what still blocks the drain. */
     private Optional<String> poll(Escalation escalation) {
         try (var api = context.api()) {
+            awaited.ifPresent(pod -> {
+                // A failing watch must not keep the next poll from escalating.
+                awaited = Optional.empty();
+                api.drains().watch(pod, Progress.WATCH);
+            });
             var now = context.progress().time().now();
             var clock = escalation.at(now);
             var forced = policy.then() == Then.force && (forcedNow || clock == EscalationLevel.LAST);
@@ -102,6 +111,9 @@ public final class Drain {
             // Waiting does not help if the policy forbids eviction.
             var level = pods.forbidden().isEmpty() || policy.then() == Then.force ? clock : EscalationLevel.LAST;
             staying = pods.staying();
+            awaited = pods.leaving().stream()
+                    .findFirst()
+                    .filter(any -> pods.toAsk().isEmpty());
             var budgets = refusals.isEmpty() ? List.<Budget>of() : api.drains().budgets();
             // Like kubectl, evict nothing if the policy will stop the drain anyway.
             if (pods.forbidden().isEmpty()) {

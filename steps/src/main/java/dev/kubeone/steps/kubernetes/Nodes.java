@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubernetes;
 
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.manifest.Taint;
 import java.time.Duration;
 import java.time.Instant;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Node objects. */
@@ -36,6 +38,9 @@ public interface Nodes {
      * @param longest nodes whose last heartbeat is older than this are omitted
      */
     Map<String, Instant> silentBeside(String node, Duration longest);
+
+    /** Watches a node until it meets the condition, at most for the limit. Returns its state then, if it exists. */
+    Optional<NodeFacts> watch(String node, Predicate<NodeFacts> condition, Duration limit);
 
     /** Why a node is not Ready, or empty if it is. */
     Optional<String> whyNotReady(String node);

@@ -10,6 +10,7 @@ import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
@@ -85,9 +86,8 @@ public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, Sc
     }
 
     private static Optional<String> notReady(ClusterApi api, String name, String version) {
-        return api.facts().nodes().stream()
-                .filter(node -> node.name().equals(name))
-                .findFirst()
+        return api.nodes()
+                .watch(name, node -> node.ready() && node.kubeletVersion().equals(version), Progress.WATCH)
                 .map(node -> !node.kubeletVersion().equals(version)
                         ? Optional.of("it reports " + node.kubeletVersion())
                         : node.ready() ? Optional.<String>empty() : Optional.of("it is not Ready"))

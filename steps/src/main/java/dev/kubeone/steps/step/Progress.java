@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Progress {
 
+    /** How long a step watches an object before it reports progress and checks everything else again. */
+    Duration WATCH = Duration.ofSeconds(3);
+
     /** @param line a redacted line of output, or null for a heartbeat only */
     void line(@Nullable String line);
 

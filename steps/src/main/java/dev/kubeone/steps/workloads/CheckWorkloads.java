@@ -8,6 +8,7 @@ import dev.kubeone.steps.kubernetes.pods.Workload;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
@@ -75,6 +76,7 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
                     return Optional.of(passes.last);
                 }
                 try (var api = context.api()) {
+                    passes.awaited.ifPresent(workload -> api.workloads().watch(workload, Progress.WATCH));
                     return passes.next(
                             watched(api.workloads().all(), except, began),
                             broken -> diagnosis.of(broken, api.workloads()));
@@ -108,21 +110,23 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
         private int seen;
         private long lookedAt;
         private String last = "";
+        private Optional<Workload> awaited = Optional.empty();
 
         Passes(int wanted, StepTime time) {
             this.wanted = wanted;
             this.time = time;
         }
 
-        /** Back-to-back checks would return the same result. */
+        /** Successful checks are spaced out, so that a pod that crashes has time to do so. */
         boolean resting() {
-            return lookedAt != 0 && time.nanos() - lookedAt < PAUSE.toNanos();
+            return passed > 0 && time.nanos() - lookedAt < PAUSE.toNanos();
         }
 
         Optional<String> next(List<Workload> watched, Function<List<Workload>, String> cause) {
             lookedAt = time.nanos();
             seen = watched.size();
             var broken = watched.stream().filter(workload -> !workload.whole()).toList();
+            awaited = broken.stream().findFirst();
             passed = broken.isEmpty() ? passed + 1 : 0;
             last = broken.isEmpty()
                     ? "passed " + passed + " of " + wanted + " checks in a row"

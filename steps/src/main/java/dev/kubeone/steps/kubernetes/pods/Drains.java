@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubernetes.pods;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,9 @@ public interface Drains {
     default Map<String, List<NodePod>> podsOn(List<String> nodes) {
         return nodes.stream().collect(Collectors.toMap(node -> node, this::podsOn));
     }
+
+    /** Watches a terminating pod until it has finished or is gone, at most for the limit. */
+    void watch(NodePod pod, Duration limit);
 
     /** All PodDisruptionBudgets. */
     List<Budget> budgets();

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.kubernetes.pods;
 
 import dev.kubeone.model.facts.Symptom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,6 +10,9 @@ public interface Workloads {
 
     /** All Deployments and StatefulSets. */
     List<Workload> all();
+
+    /** Watches one of {@link #all} until it has all replicas or is gone, at most for the limit. */
+    void watch(Workload workload, Duration limit);
 
     /** Explains why one of {@link #all} lacks replicas. */
     Outage outage(Workload workload);

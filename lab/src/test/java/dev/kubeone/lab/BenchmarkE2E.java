@@ -66,12 +66,15 @@ class BenchmarkE2E {
     /** @param badShare the share of requests that failed or were slow during the upgrade */
     private record Times(Time install, Time upgrade, double badShare) {}
 
-    /** The script's upgrade takes over ten minutes, most of it in fixed waits, so it runs only in the first round. */
+    /** The script's upgrade takes over ten minutes, most of it in fixed waits, so it runs once, before the rounds. */
     private static Times firstPlain;
 
     @BeforeAll
-    static void clearFigures() throws IOException {
+    static void begin() throws IOException {
         Files.writeString(FIGURES, "");
+        if (BASELINE.equals("script")) {
+            firstPlain = plain();
+        }
     }
 
     static IntStream rounds() {
@@ -85,7 +88,7 @@ class BenchmarkE2E {
         System.out.println("round " + round);
         var softly = new SoftAssertions();
         switch (BASELINE) {
-            case "script" -> againstScript(softly);
+            case "script" -> againstScript(round == 1 ? firstPlain : plain(), softly);
             case "nearby" -> againstNearbyHosts();
             default -> againstCommit(softly);
         }
@@ -109,11 +112,12 @@ class BenchmarkE2E {
     private record Relayed(Time install, Time plan) {}
 
     /** The plan's time is the median of five, after three that warm up the worker. */
-    private static Relayed relayed(Duration roundTrip) {
-        try (var cluster = new LabCluster(3, WORKERS, Map.of());
+    private static Relayed relayed(Duration roundTrip) throws IOException {
+        try (var cluster = new LabCluster(hosts(), Map.of(), THIS_BUILD);
                 var relays = new DistantHosts(roundTrip);
                 var cpu = new HostCpu(cluster.hosts().names())) {
             var manifest = cluster.write("relayed", relays.relayed(manifest(cluster.hosts())));
+            assertThat(relays.greeting()).isGreaterThanOrEqualTo(roundTrip.dividedBy(2));
             var install = install(cluster, cpu, manifest);
             var plans = new ArrayList<Time>();
             while (plans.size() < 8) {
@@ -134,8 +138,7 @@ class BenchmarkE2E {
         }
     }
 
-    private static void againstScript(SoftAssertions softly) throws IOException {
-        var plain = plain();
+    private static void againstScript(Times plain, SoftAssertions softly) throws IOException {
         var ours = product(THIS_BUILD, softly);
         report("upgrade", ours.upgrade(), plain.upgrade().took());
         report("install", ours.install(), plain.install().took());
@@ -145,7 +148,7 @@ class BenchmarkE2E {
     }
 
     private static Times plain() {
-        try (var hosts = new LabHosts(3, WORKERS);
+        try (var hosts = hosts();
                 var cpu = new HostCpu(hosts.names())) {
             var plain = new PlainCluster(hosts, 3, WORKERS);
             var install = timed(cpu, () -> plain.run("install", FROM));
@@ -156,10 +159,23 @@ class BenchmarkE2E {
                     var workload = new GuardedWorkload(hosts, probe::get)) {
                 var upgrade = timed(cpu, () -> plain.run("upgrade", TO));
                 print("plain script", probe, workload);
-                firstPlain = new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
-                return firstPlain;
+                return new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
             }
         }
+    }
+
+    /**
+     * Real worker nodes cannot take processor time from control planes. Here they share the processors, so together they get
+     * the weight of one host.
+     */
+    private static LabHosts hosts() {
+        var hosts = new LabHosts(3, WORKERS);
+        for (var host : hosts.names()) {
+            var weight = hosts.names().indexOf(host) < 3 ? 1024 : 1024 / WORKERS;
+            Program.run(Map.of(), "docker", "update", "--cpu-shares=" + weight, host)
+                    .mustSucceed();
+        }
+        return hosts;
     }
 
     /** The same pod network and components as the plain script, plus metrics-server. */
@@ -184,7 +200,7 @@ class BenchmarkE2E {
     }
 
     private static Times product(Path binaries, SoftAssertions softly) {
-        try (var cluster = new LabCluster(new LabHosts(3, WORKERS), Map.of(), binaries);
+        try (var cluster = new LabCluster(hosts(), Map.of(), binaries);
                 var cpu = new HostCpu(cluster.hosts().names())) {
             var hosts = cluster.hosts();
             var text = manifest(hosts);

@@ -37,6 +37,18 @@ final class DistantHosts implements AutoCloseable {
         });
     }
 
+    /** Returns how long the first host's SSH greeting takes to arrive, which includes the delay in one direction. */
+    Duration greeting() throws IOException {
+        var listener = (ServerSocket) sockets.get(0);
+        var began = System.nanoTime();
+        try (var socket = new Socket(listener.getInetAddress(), listener.getLocalPort())) {
+            if (socket.getInputStream().read() < 0) {
+                throw new IOException("the relay closed the connection");
+            }
+            return Duration.ofNanos(System.nanoTime() - began);
+        }
+    }
+
     private int listen(String local, String host) {
         try {
             var listener = new ServerSocket();

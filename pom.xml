@@ -35,6 +35,7 @@
   </modules>
 
   <properties>
+    <it.compilerLevel>1</it.compilerLevel>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
@@ -535,7 +536,7 @@
         <version>3.6.1</version>
         <configuration>
           <trimStackTrace>true</trimStackTrace>
-          <argLine>-Xshare:auto -XX:TieredStopAtLevel=1</argLine>
+          <argLine>-Xshare:auto -XX:TieredStopAtLevel=${it.compilerLevel}</argLine>
           <environmentVariables>
             <!-- As in the launchers. Without a locale, Java uses ASCII for file names and arguments. -->
             <LC_ALL>C.UTF-8</LC_ALL>

@@ -10,6 +10,8 @@
   <logger name="com.hierynomus" level="off"/>
   <logger name="io.fabric8" level="warn"/>
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="error"/>
+  <!-- A watch fails whenever its API server restarts. The step reports the same failure, and retries. -->
+  <logger name="io.fabric8.kubernetes.client.informers.impl.cache.Reflector" level="off"/>
   <logger name="io.grpc" level="warn"/>
   <root level="info">
     <appender-ref ref="stderr"/>

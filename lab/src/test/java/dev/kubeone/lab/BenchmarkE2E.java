@@ -66,15 +66,12 @@ class BenchmarkE2E {
     /** @param badShare the share of requests that failed or were slow during the upgrade */
     private record Times(Time install, Time upgrade, double badShare) {}
 
-    /** The script's upgrade takes over ten minutes, most of it in fixed waits, so it runs once, before the rounds. */
+    /** The script's upgrade takes over ten minutes, most of it in fixed waits, so it runs only in the first round. */
     private static Times firstPlain;
 
     @BeforeAll
-    static void begin() throws IOException {
+    static void clearFigures() throws IOException {
         Files.writeString(FIGURES, "");
-        if (BASELINE.equals("script")) {
-            firstPlain = plain();
-        }
     }
 
     static IntStream rounds() {
@@ -88,7 +85,7 @@ class BenchmarkE2E {
         System.out.println("round " + round);
         var softly = new SoftAssertions();
         switch (BASELINE) {
-            case "script" -> againstScript(round == 1 ? firstPlain : plain(), softly);
+            case "script" -> againstScript(softly);
             case "nearby" -> againstNearbyHosts();
             default -> againstCommit(softly);
         }
@@ -138,7 +135,8 @@ class BenchmarkE2E {
         }
     }
 
-    private static void againstScript(Times plain, SoftAssertions softly) throws IOException {
+    private static void againstScript(SoftAssertions softly) throws IOException {
+        var plain = plain();
         var ours = product(THIS_BUILD, softly);
         report("upgrade", ours.upgrade(), plain.upgrade().took());
         report("install", ours.install(), plain.install().took());
@@ -159,7 +157,8 @@ class BenchmarkE2E {
                     var workload = new GuardedWorkload(hosts, probe::get)) {
                 var upgrade = timed(cpu, () -> plain.run("upgrade", TO));
                 print("plain script", probe, workload);
-                return new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
+                firstPlain = new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
+                return firstPlain;
             }
         }
     }

@@ -74,6 +74,17 @@ class BenchmarkE2E {
         Files.writeString(FIGURES, "");
     }
 
+    /** Otherwise the baseline, which runs first, would be the only one to read the mirror's files from disk. */
+    @BeforeAll
+    static void warmUp() {
+        try (var cluster = new LabCluster(new LabHosts(1, 1), Map.of(), THIS_BUILD)) {
+            var text = manifest(cluster.hosts()).replace(TO, BASELINE.equals("nearby") ? TO : FROM);
+            try (var client = cluster.startInstall(cluster.write("warm-up", text))) {
+                client.await(Duration.ofMinutes(8)).mustSucceed();
+            }
+        }
+    }
+
     static IntStream rounds() {
         return IntStream.rangeClosed(1, Integer.getInteger("kubeone.rounds", 1));
     }

@@ -1,11 +1,12 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.activities.kubernetes.addons.ReleaseRecords;
+import dev.kubeone.activities.kubernetes.api.ApiNames;
+import dev.kubeone.activities.kubernetes.api.Pages;
+import dev.kubeone.activities.kubernetes.nodes.NodeReading;
+import dev.kubeone.activities.kubernetes.objects.ApplySet;
 import dev.kubeone.model.facts.ApiFacts;
-import dev.kubeone.model.facts.ApiFacts.NodeFacts;
-import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.steps.step.Reads;
-import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
 final class ApiReading {
     private static final List<String> CONTROL_PLANE =
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
-    private static final String CONTROL_PLANE_LABEL = "node-role.kubernetes.io/control-plane";
 
     private static final Pattern ENDPOINT = Pattern.compile("(?m)^controlPlaneEndpoint: *[\"']?([^\"'\\s]+)");
     private static final Duration ASKED_AGAIN = Duration.ofSeconds(30);
@@ -38,11 +37,11 @@ final class ApiReading {
         var version = client.getKubernetesVersion().getGitVersion().replaceFirst("^v", "");
         try (var reads = new Reads()) {
             var nodes = reads.start(
-                    () -> Pages.of(client.nodes()).map(ApiReading::node).toList());
+                    () -> Pages.of(client.nodes()).map(NodeReading::node).toList());
             var etcd = reads.start(this::etcdMembers);
             var sets = reads.start(this::sets);
             var releases = reads.start(() -> ReleaseRecords.ofManifests(client));
-            var applied = reads.start(() -> configMap(Fabric8ClusterApi.STATE));
+            var applied = reads.start(() -> configMap(ApiNames.STATE));
             return ApiFacts.NONE.toBuilder()
                     .reachable(true)
                     .version(version)
@@ -57,7 +56,7 @@ final class ApiReading {
     }
 
     private List<String> etcdMembers() {
-        return Pages.of(client.pods().inNamespace(Fabric8ClusterApi.SYSTEM).withLabel("component", "etcd"))
+        return Pages.of(client.pods().inNamespace(ApiNames.SYSTEM).withLabel("component", "etcd"))
                 .filter(pod -> ready(pod) || (running(pod) && notYetAsked(pod)))
                 .map(pod -> pod.getSpec().getNodeName())
                 .sorted()
@@ -65,20 +64,16 @@ final class ApiReading {
     }
 
     private List<String> sets() {
-        return Pages.of(client.configMaps()
-                        .inNamespace(Fabric8ClusterApi.SYSTEM)
-                        .withLabel(ApplySet.NAME_LABEL))
+        return Pages.of(client.configMaps().inNamespace(ApiNames.SYSTEM).withLabel(ApplySet.NAME_LABEL))
                 .map(parent -> parent.getMetadata().getLabels().get(ApplySet.NAME_LABEL))
                 .toList();
     }
 
     /** Returns the data of a ConfigMap in kube-system, which is empty if the ConfigMap does not exist. */
     Map<String, String> configMap(String name) {
-        var found = client.configMaps()
-                .inNamespace(Fabric8ClusterApi.SYSTEM)
-                .withName(name)
-                .get();
-        return found == null ? Map.of() : nonNull(found.getData());
+        var found =
+                client.configMaps().inNamespace(ApiNames.SYSTEM).withName(name).get();
+        return found == null || found.getData() == null ? Map.of() : found.getData();
     }
 
     /** A pattern also finds the endpoint in a configuration that an edit has left unparsable. */
@@ -90,10 +85,7 @@ final class ApiReading {
     Optional<String> whyStaticPodsNotRunning(String node) {
         for (var component : CONTROL_PLANE) {
             var name = component + "-" + node;
-            var pod = client.pods()
-                    .inNamespace(Fabric8ClusterApi.SYSTEM)
-                    .withName(name)
-                    .get();
+            var pod = client.pods().inNamespace(ApiNames.SYSTEM).withName(name).get();
             if (pod == null) {
                 return Optional.of("pod " + name + " does not exist");
             }
@@ -105,54 +97,13 @@ final class ApiReading {
     }
 
     Optional<String> leaseRenewal(String component) {
-        var lease = client.leases()
-                .inNamespace(Fabric8ClusterApi.SYSTEM)
-                .withName(component)
-                .get();
+        var lease =
+                client.leases().inNamespace(ApiNames.SYSTEM).withName(component).get();
         return Optional.ofNullable(lease)
                 .map(Lease::getSpec)
                 .filter(spec -> spec.getHolderIdentity() != null
                         && !spec.getHolderIdentity().isEmpty())
                 .map(spec -> spec.getHolderIdentity() + " at " + spec.getRenewTime());
-    }
-
-    static NodeFacts node(Node node) {
-        var labels = nonNull(node.getMetadata().getLabels());
-        var problem = node.getStatus().getConditions().stream()
-                .filter(condition -> condition.getType().equals("Ready"))
-                .map(MachineReading::problem)
-                .findFirst()
-                .orElse(MachineReading.SILENT);
-        return new NodeFacts(
-                node.getMetadata().getName(),
-                problem.isEmpty(),
-                labels.containsKey(CONTROL_PLANE_LABEL),
-                !Boolean.TRUE.equals(node.getSpec().getUnschedulable()),
-                node.getStatus().getNodeInfo().getKubeletVersion().replaceFirst("^v", ""),
-                node.getStatus().getAddresses().stream()
-                        .map(NodeAddress::getAddress)
-                        .toList(),
-                labels,
-                nonNull(node.getMetadata().getAnnotations()),
-                taints(node),
-                PodDiagnosis.brief(problem));
-    }
-
-    private static List<Taint> taints(Node node) {
-        return node.getSpec().getTaints().stream().map(ApiReading::taint).toList();
-    }
-
-    static Taint taint(io.fabric8.kubernetes.api.model.Taint taint) {
-        return new Taint(taint.getKey(), Objects.requireNonNullElse(taint.getValue(), ""), taint.getEffect());
-    }
-
-    Optional<String> whyNodeNotReady(String name) {
-        var node = client.nodes().withName(name).get();
-        if (node == null) {
-            return Optional.of("node " + name + " does not exist");
-        }
-        var facts = node(node);
-        return facts.ready() ? Optional.empty() : Optional.of("the node is not Ready: " + facts.problem());
     }
 
     /**
@@ -179,9 +130,5 @@ final class ApiReading {
                 && containers.stream()
                         .allMatch(container -> container.getState() != null
                                 && container.getState().getRunning() != null);
-    }
-
-    private static Map<String, String> nonNull(Map<String, String> map) {
-        return map == null ? Map.of() : map;
     }
 }

@@ -1,5 +1,22 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.activities.kubernetes.addons.Fabric8Releases;
+import dev.kubeone.activities.kubernetes.addons.Fabric8Sets;
+import dev.kubeone.activities.kubernetes.api.ApiCalls;
+import dev.kubeone.activities.kubernetes.api.ApiConnection;
+import dev.kubeone.activities.kubernetes.cloud.Fabric8ProviderResources;
+import dev.kubeone.activities.kubernetes.kubeadm.Fabric8KubeadmAddons;
+import dev.kubeone.activities.kubernetes.kubeadm.Fabric8Tokens;
+import dev.kubeone.activities.kubernetes.machines.Fabric8Machines;
+import dev.kubeone.activities.kubernetes.nodes.Fabric8Drains;
+import dev.kubeone.activities.kubernetes.nodes.Fabric8Nodes;
+import dev.kubeone.activities.kubernetes.objects.Fabric8Applied;
+import dev.kubeone.activities.kubernetes.objects.Fabric8Objects;
+import dev.kubeone.activities.kubernetes.pods.Fabric8Jobs;
+import dev.kubeone.activities.kubernetes.pods.Fabric8Probes;
+import dev.kubeone.activities.kubernetes.workloads.Fabric8CredentialUsers;
+import dev.kubeone.activities.kubernetes.workloads.Fabric8Services;
+import dev.kubeone.activities.kubernetes.workloads.Fabric8Workloads;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.steps.kubernetes.AppliedRecord;
 import dev.kubeone.steps.kubernetes.ClusterApi;
@@ -23,13 +40,6 @@ import java.util.Base64;
 
 /** Implements {@link ClusterApi} with the Fabric8 client. */
 final class Fabric8ClusterApi implements ClusterApi {
-    /** The field manager for server-side apply. */
-    static final String MANAGER = "kubeone";
-
-    static final String SYSTEM = "kube-system";
-
-    /** The ConfigMap that records the last applied state, by name. */
-    static final String STATE = "kubeone-state";
 
     private final ApiConnection connection;
     private final ApiCalls calls;

@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.activities.kubernetes.api.ApiCalls;
 import dev.kubeone.steps.kubernetes.ControlPlanes;
 import java.util.Optional;
 

@@ -1,5 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.activities.kubernetes.api.ApiConnection;
+import dev.kubeone.activities.kubernetes.api.NamedServerClients;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostException;

@@ -3,6 +3,12 @@ package dev.kubeone.activities.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.activities.kubernetes.api.ApiConnection;
+import dev.kubeone.activities.kubernetes.api.ApiNames;
+import dev.kubeone.activities.kubernetes.api.Kubeconfigs;
+import dev.kubeone.activities.kubernetes.objects.ApplySet;
+import dev.kubeone.activities.kubernetes.objects.Fabric8Objects;
+import dev.kubeone.activities.kubernetes.objects.SetMembers;
 import dev.kubeone.catalog.objects.Manifests;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
@@ -210,12 +216,12 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
                     .forEach(object -> client.resource(object).delete());
         }
         client.configMaps()
-                .inNamespace(Fabric8ClusterApi.SYSTEM)
+                .inNamespace(ApiNames.SYSTEM)
                 .withLabel(ApplySet.NAME_LABEL)
                 .delete();
         client.configMaps()
-                .inNamespace(Fabric8ClusterApi.SYSTEM)
-                .withName(Fabric8ClusterApi.STATE)
+                .inNamespace(ApiNames.SYSTEM)
+                .withName(ApiNames.STATE)
                 .delete();
         client.secrets()
                 .inAnyNamespace()

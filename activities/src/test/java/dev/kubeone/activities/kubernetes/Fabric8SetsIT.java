@@ -3,6 +3,10 @@ package dev.kubeone.activities.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kubeone.activities.kubernetes.addons.Fabric8Sets;
+import dev.kubeone.activities.kubernetes.api.ApiCalls;
+import dev.kubeone.activities.kubernetes.api.ApiConnection;
+import dev.kubeone.activities.kubernetes.objects.Fabric8Objects;
 import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.activities.kubernetes.AddonCluster.Wanted;
+import dev.kubeone.activities.kubernetes.api.ApiCalls;
+import dev.kubeone.activities.kubernetes.api.ApiConnection;
+import dev.kubeone.activities.kubernetes.machines.Fabric8Machines;
+import dev.kubeone.activities.kubernetes.objects.Fabric8Objects;
 import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;

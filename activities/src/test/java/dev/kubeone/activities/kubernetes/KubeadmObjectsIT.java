@@ -2,6 +2,9 @@ package dev.kubeone.activities.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.activities.kubernetes.api.ApiCalls;
+import dev.kubeone.activities.kubernetes.api.ApiConnection;
+import dev.kubeone.activities.kubernetes.kubeadm.Fabric8KubeadmAddons;
 import dev.kubeone.model.manifest.Versions;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.Golden;

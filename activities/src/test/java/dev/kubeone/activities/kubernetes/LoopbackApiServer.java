@@ -22,9 +22,9 @@ import org.awaitility.Awaitility;
 /**
  * Runs a real API server and etcd on loopback, using binaries from the lab's mirror. There are no nodes or controllers.
  */
-final class LoopbackApiServer implements AutoCloseable {
+public final class LoopbackApiServer implements AutoCloseable {
     /** The version that the lab's mirror always contains. */
-    static final String RELEASE = "1.34.3";
+    public static final String RELEASE = "1.34.3";
 
     private static final String TOKEN = "token-of-a-test";
     private static final String LOCAL = "http://127.0.0.1:";
@@ -37,7 +37,7 @@ final class LoopbackApiServer implements AutoCloseable {
      * @param release version with a leading v
      * @param folder a dedicated directory for all data
      */
-    LoopbackApiServer(String release, Path folder) throws IOException {
+    public LoopbackApiServer(String release, Path folder) throws IOException {
         this.folder = folder;
         var etcd = DevServer.freePort();
         var peers = DevServer.freePort();
@@ -71,7 +71,7 @@ final class LoopbackApiServer implements AutoCloseable {
         }
     }
 
-    KubernetesClient client() {
+    public KubernetesClient client() {
         return new KubernetesClientBuilder().withConfig(config()).build();
     }
 

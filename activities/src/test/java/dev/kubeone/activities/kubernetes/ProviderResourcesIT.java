@@ -3,6 +3,7 @@ package dev.kubeone.activities.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kubeone.activities.kubernetes.api.ApiConnection;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.facts.ProviderResource;
 import dev.kubeone.model.facts.ProviderResource.Kind;

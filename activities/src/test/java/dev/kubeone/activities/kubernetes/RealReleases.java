@@ -1,5 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
+import dev.kubeone.activities.kubernetes.api.ApiConnection;
+import dev.kubeone.activities.kubernetes.api.Kubeconfigs;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.steps.kubernetes.ClusterApi;

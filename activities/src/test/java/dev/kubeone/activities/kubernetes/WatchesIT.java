@@ -2,6 +2,7 @@ package dev.kubeone.activities.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.activities.kubernetes.api.ApiConnection;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.steps.kubernetes.ClusterApi;

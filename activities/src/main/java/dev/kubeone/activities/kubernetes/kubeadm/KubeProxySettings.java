@@ -1,0 +1,159 @@
+package dev.kubeone.activities.kubernetes.kubeadm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kubeone.activities.kubernetes.api.ApiNames;
+import dev.kubeone.activities.kubernetes.api.ConflictRetry;
+import dev.kubeone.activities.kubernetes.objects.IgnoredFields;
+import dev.kubeone.model.digest.Sha256;
+import dev.kubeone.model.plan.Difference;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Manages the kube-proxy configuration that kubeadm stores in a ConfigMap. */
+final class KubeProxySettings {
+    static final String NAME = "kube-proxy";
+    private static final String KEY = "config.conf";
+
+    /** Pods read their configuration only at startup. Changing this annotation replaces them. */
+    private static final String DIGEST = "kubeone.io/configuration";
+
+    /** Matches Go durations such as 1m0s. */
+    private static final Pattern DURATION = Pattern.compile("(?:(\\d+)h)?(?:(\\d+)m)?(?:(\\d+)s)?");
+
+    private final KubernetesClient client;
+
+    KubeProxySettings(KubernetesClient client) {
+        this.client = client;
+    }
+
+    List<Difference> differences(Map<String, Object> wanted) {
+        var text = configuration();
+        return text == null ? List.of() : differences(read(text), tree(wanted));
+    }
+
+    boolean bring(Map<String, Object> wanted) {
+        return ConflictRetry.change(() -> bringOnce(wanted));
+    }
+
+    private boolean bringOnce(Map<String, Object> wanted) {
+        var map = map().get();
+        var text = map == null ? null : map.getData().get(KEY);
+        if (text == null) {
+            return false;
+        }
+        var tree = read(text);
+        var changed = !differences(tree, tree(wanted)).isEmpty();
+        if (changed) {
+            merge(tree, tree(wanted));
+            var merged = client.getKubernetesSerialization().asYaml(tree);
+            client.resource(map)
+                    .edit(is -> new ConfigMapBuilder(is).addToData(KEY, merged).build());
+            text = merged;
+        }
+        restartWith(Sha256.hex(text));
+        return changed;
+    }
+
+    /** Applied with KubeOne's field manager, because an upgrade restores the fields that other managers set. */
+    private void restartWith(String digest) {
+        client.resource(new DaemonSetBuilder()
+                        .withNewMetadata()
+                        .withName(NAME)
+                        .withNamespace(ApiNames.SYSTEM)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withNewTemplate()
+                        .withNewMetadata()
+                        .addToAnnotations(DIGEST, digest)
+                        .endMetadata()
+                        .endTemplate()
+                        .endSpec()
+                        .build())
+                .fieldManager(ApiNames.MANAGER)
+                .forceConflicts()
+                .serverSideApply();
+    }
+
+    /** Returns null if kube-proxy is not deployed or does not use kubeadm's configuration. */
+    private @Nullable String configuration() {
+        var map = map().get();
+        return map == null ? null : map.getData().get(KEY);
+    }
+
+    private static List<Difference> differences(ObjectNode is, ObjectNode wanted) {
+        var found = new ArrayList<Difference>();
+        compare("", is, wanted, found);
+        return found;
+    }
+
+    private ObjectNode tree(Map<String, Object> wanted) {
+        return client.getKubernetesSerialization().convertValue(wanted, ObjectNode.class);
+    }
+
+    private Resource<ConfigMap> map() {
+        return client.configMaps().inNamespace(ApiNames.SYSTEM).withName(NAME);
+    }
+
+    private ObjectNode read(String text) {
+        return client.getKubernetesSerialization().unmarshal(text, ObjectNode.class);
+    }
+
+    private static void compare(String path, JsonNode is, JsonNode should, List<Difference> found) {
+        if (should.isObject()) {
+            should.properties()
+                    .forEach(field -> compare(
+                            IgnoredFields.below(path, field.getKey()),
+                            is.path(field.getKey()),
+                            field.getValue(),
+                            found));
+        } else if (!same(path, is, should)) {
+            found.add(Difference.of(
+                    "kube-proxy's " + path,
+                    text(is).isEmpty() || is.isNull() ? Difference.ABSENT : text(is),
+                    text(should)));
+        }
+    }
+
+    /** An empty mode means iptables. */
+    private static boolean same(String path, JsonNode is, JsonNode should) {
+        if (path.equals("mode") && is.asText("").isEmpty()) {
+            return should.asText().equals("iptables");
+        }
+        if (is.isTextual() && should.isTextual()) {
+            return is.equals(should) || sameDuration(is.asText(), should.asText());
+        }
+        return is.equals(should);
+    }
+
+    private static boolean sameDuration(String one, String other) {
+        return !one.isEmpty()
+                && !other.isEmpty()
+                && DURATION.matcher(one).matches()
+                && DURATION.matcher(other).matches()
+                && Duration.parse("PT" + one).equals(Duration.parse("PT" + other));
+    }
+
+    private static String text(JsonNode value) {
+        return value.isTextual() ? value.asText() : value.toString();
+    }
+
+    private static void merge(ObjectNode into, ObjectNode wanted) {
+        wanted.properties().forEach(field -> {
+            if (field.getValue() instanceof ObjectNode below) {
+                merge(into.get(field.getKey()) instanceof ObjectNode is ? is : into.putObject(field.getKey()), below);
+            } else {
+                into.set(field.getKey(), field.getValue());
+            }
+        });
+    }
+}

@@ -1,0 +1,170 @@
+package dev.kubeone.activities.kubernetes.kubeadm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.activities.kubernetes.LoopbackApiServer;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.testing.NeedsLab;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests kubeadm's addons in a cluster, including changes by users. */
+@NeedsLab
+class Fabric8KubeadmAddonsIT {
+    private static final Map<String, Object> WANTED =
+            Map.of("mode", "ipvs", "ipvs", Map.of("scheduler", "lc", "tcpTimeout", "1m"));
+
+    private static final String DEPLOYED = """
+            apiVersion: v1
+            kind: ConfigMap
+            metadata: {name: kube-proxy, namespace: kube-system}
+            data:
+              kubeconfig.conf: kept
+              config.conf: |
+                apiVersion: kubeproxy.config.k8s.io/v1alpha1
+                kind: KubeProxyConfiguration
+                metricsBindAddress: 0.0.0.0:10249
+                mode: ""
+                ipvs:
+                  scheduler: ""
+                  strictARP: true
+                  tcpTimeout: 1m0s
+            ---
+            apiVersion: apps/v1
+            kind: DaemonSet
+            metadata: {name: kube-proxy, namespace: kube-system}
+            spec:
+              selector: {matchLabels: {k8s-app: kube-proxy}}
+              template:
+                metadata: {labels: {k8s-app: kube-proxy}}
+                spec: {containers: [{name: kube-proxy, image: kube-proxy}]}
+            """;
+
+    /** The Service as "kubectl expose" creates it, with an arbitrary address. */
+    private static final String MADE_ANEW = """
+            apiVersion: v1
+            kind: Service
+            metadata: {name: kube-dns, namespace: kube-system}
+            spec:
+              clusterIP: 10.96.77.7
+              selector: {k8s-app: kube-dns}
+              ports: [{name: dns, port: 53, protocol: UDP}]
+            """;
+
+    private static final String TOLD = """
+            apiVersion: v1
+            kind: ConfigMap
+            metadata: {name: kubelet-config, namespace: kube-system}
+            data:
+              kubelet: |
+                apiVersion: kubelet.config.k8s.io/v1beta1
+                kind: KubeletConfiguration
+                clusterDNS:
+                - 10.96.0.10
+            """;
+
+    @TempDir
+    private static Path folder;
+
+    private static LoopbackApiServer server;
+    private static KubernetesClient client;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder);
+        client = server.client();
+        // The API server creates the Service shortly after it becomes ready.
+        Awaitility.await("the Service of the API")
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> client.services()
+                                .inNamespace("default")
+                                .withName("kubernetes")
+                                .get()
+                        != null);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        client.close();
+        server.close();
+    }
+
+    @Test
+    void podsMustFindDnsWhereTheyWereToldThatItIs() {
+        assertThat(DnsService.differences(client)).containsExactly(Difference.missing("kube-dns"));
+
+        create(MADE_ANEW);
+        var ports = Difference.of("kube-dns.ports", "53/UDP", "53/TCP, 53/UDP");
+        assertThat(DnsService.differences(client))
+                .as("nobody was told another address")
+                .containsExactly(ports);
+
+        create(TOLD);
+        assertThat(DnsService.differences(client))
+                .containsExactly(Difference.of("kube-dns.clusterIP", "10.96.77.7", "10.96.0.10"), ports);
+
+        client.services().inNamespace("kube-system").withName("kube-dns").edit(service -> {
+            service.getSpec().setSelector(Map.of("app", "own-dns"));
+            return service;
+        });
+        assertThat(DnsService.differences(client)).as("a DNS of somebody's own").isEmpty();
+    }
+
+    private static void create(String objects) {
+        client.load(new ByteArrayInputStream(objects.getBytes(StandardCharsets.UTF_8)))
+                .create();
+    }
+
+    /** Fields from the manifest are merged into the kube-proxy configuration, and user-set fields are preserved. */
+    @Test
+    void whatTheManifestNamesIsBroughtAndTheRestStays() {
+        var settings = new KubeProxySettings(client);
+        assertThat(settings.differences(WANTED))
+                .as("somebody else does its work")
+                .isEmpty();
+        assertThat(settings.bring(WANTED)).isFalse();
+
+        create(DEPLOYED);
+        assertThat(settings.differences(Map.of("mode", "iptables"))).isEmpty();
+        assertThat(settings.differences(WANTED))
+                .containsExactlyInAnyOrder(
+                        Difference.of("kube-proxy's ipvs.scheduler", Difference.ABSENT, "lc"),
+                        Difference.of("kube-proxy's mode", Difference.ABSENT, "ipvs"));
+
+        assertThat(settings.bring(WANTED)).isTrue();
+        assertThat(configuration(client))
+                .contains("mode: ipvs", "scheduler: lc", "strictARP: true", "metricsBindAddress: 0.0.0.0:10249");
+        var started = generation(client);
+        assertThat(settings.bring(WANTED)).isFalse();
+        assertThat(generation(client)).as("no pod is replaced twice").isEqualTo(started);
+    }
+
+    private static String configuration(KubernetesClient client) {
+        return client.configMaps()
+                .inNamespace("kube-system")
+                .withName("kube-proxy")
+                .get()
+                .getData()
+                .get("config.conf")
+                .replace("\"", "");
+    }
+
+    private static long generation(KubernetesClient client) {
+        return client.apps()
+                .daemonSets()
+                .inNamespace("kube-system")
+                .withName("kube-proxy")
+                .get()
+                .getMetadata()
+                .getGeneration();
+    }
+}

@@ -1,0 +1,266 @@
+package dev.kubeone.activities.kubernetes.workloads;
+
+import static dev.kubeone.activities.kubernetes.ReportedPods.ENDED;
+import static dev.kubeone.activities.kubernetes.ReportedPods.yaml;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.activities.kubernetes.LoopbackApiServer;
+import dev.kubeone.activities.kubernetes.ReportedPods;
+import dev.kubeone.activities.kubernetes.nodes.StaleLeases;
+import dev.kubeone.model.facts.Symptom;
+import dev.kubeone.testing.NeedsLab;
+import io.fabric8.kubernetes.api.model.APIService;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the diagnosis of leases, nodes, webhooks and stuck objects against a real API server, with simulated reports. */
+@NeedsLab
+class ClusterSymptomsIT {
+    @TempDir
+    private static Path folder;
+
+    private static LoopbackApiServer server;
+    private static KubernetesClient client;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder);
+        client = server.client();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        client.close();
+        server.close();
+    }
+
+    @Test
+    void aSchedulerThatRenewsNoLeaseIsTold() {
+        assertThat(new ControlPlaneSymptoms(client).all()).isEmpty();
+        client.resource(yaml(
+                        "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: kube-scheduler, namespace: kube-system},"
+                                + " spec: {holderIdentity: cp-1, renewTime: '2020-01-01T00:00:00.000000Z'}}",
+                        Lease.class))
+                .create();
+
+        assertThat(new ControlPlaneSymptoms(client).all())
+                .extracting(Symptom::what)
+                .containsExactly("kube-scheduler has no leader, so new pods stay Pending");
+    }
+
+    @Test
+    void aControllerManagerThatHasJustRestartedGetsTimeToAcquireItsLease() {
+        var lease = client.resource(yaml(
+                "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: kube-controller-manager, namespace: kube-system},"
+                        + " spec: {holderIdentity: cp-1, renewTime: '2020-01-01T00:00:00.000000Z'}}",
+                Lease.class));
+        lease.create();
+        var pod = client.resource(yaml(
+                        "{metadata: {name: restarted, namespace: kube-system, labels: {component: kube-controller-manager}},"
+                                + " spec: {containers: [{name: main, image: x}]}}",
+                        Pod.class))
+                .create();
+        pod.setStatus(yaml(
+                "{containerStatuses: [{name: main, image: x, imageID: x, ready: true, restartCount: 1, state: {running: {startedAt: '"
+                        + Instant.now() + "'}}}]}",
+                PodStatus.class));
+        client.resource(pod).updateStatus();
+        var acquired = CompletableFuture.supplyAsync(
+                () -> lease.edit(held -> held.edit()
+                        .editSpec()
+                        .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
+                        .endSpec()
+                        .build()),
+                CompletableFuture.delayedExecutor(9, TimeUnit.SECONDS));
+
+        var symptoms = new ControlPlaneSymptoms(client).all();
+
+        client.resource(acquired.join()).delete();
+        assertThat(symptoms).noneMatch(symptom -> symptom.what().startsWith("kube-controller-manager"));
+    }
+
+    @Test
+    void aCrashedControlPlanePodIsReportedUntilItsNodeIsRemoved() {
+        var node = client.resource(yaml("{metadata: {name: leaving}}", Node.class));
+        node.create();
+        var pod = client.resource(yaml(
+                        "{metadata: {name: etcd-leaving, namespace: kube-system, labels: {tier: control-plane}},"
+                                + " spec: {nodeName: leaving, containers: [{name: main, image: x}]}}",
+                        Pod.class))
+                .create();
+        pod.setStatus(yaml(
+                "{conditions: [{type: Ready, status: 'False', lastTransitionTime: '2020-01-01T00:00:00Z'}], "
+                        + ENDED.substring(1),
+                PodStatus.class));
+        client.resource(pod).updateStatus();
+
+        var before = new ControlPlaneSymptoms(client).all();
+        node.delete();
+
+        assertThat(before).anyMatch(symptom -> symptom.what().contains("etcd-leaving has exited"));
+        assertThat(new ControlPlaneSymptoms(client).all())
+                .noneMatch(symptom -> symptom.what().contains("etcd-leaving"));
+    }
+
+    @Test
+    void anApiThatNobodyServesIsTold() {
+        client.resource(yaml(
+                        "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.gone.example.com},"
+                                + " spec: {group: gone.example.com, version: v1, groupPriorityMinimum: 100,"
+                                + " versionPriority: 100, insecureSkipTLSVerify: true,"
+                                + " service: {namespace: default, name: gone}}}",
+                        APIService.class))
+                .create();
+
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(new StuckObjects(client, Duration.ofMinutes(-1)).all())
+                        .singleElement()
+                        .asString()
+                        .contains("APIService v1.gone.example.com is unavailable (")
+                        .contains("kubectl delete apiservice v1.gone.example.com"));
+        assertThat(new StuckObjects(client).all())
+                .as("one that may still start")
+                .isEmpty();
+        client.apiServices().withName("v1.gone.example.com").delete();
+    }
+
+    @Test
+    void aWebhookThatChecksItsOwnPodsOnOneNodeIsTold() {
+        var hook = ReportedPods.create(client, "hook", "", "{}");
+        client.resource(yaml(
+                        "{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, addressType: IPv4,"
+                                + " metadata: {name: hook-1, namespace: default, labels: {kubernetes.io/service-name: hook}},"
+                                + " endpoints: [{addresses: [192.0.2.9], nodeName: w-1, conditions: {ready: true},"
+                                + " targetRef: {kind: Pod, namespace: default, name: hook}}]}",
+                        EndpointSlice.class))
+                .create();
+        webhook("hook", "{app: hook}");
+        webhook("others", "{app: others}");
+
+        assertThat(new WebhookReading(client).onOneNode())
+                .containsExactly(
+                        "webhook hook.example.com of ValidatingWebhookConfiguration hook (service default/hook)"
+                                + " on node w-1");
+
+        client.admissionRegistration().v1().validatingWebhookConfigurations().delete();
+        client.resource(hook).delete();
+    }
+
+    private static void webhook(String name, String pods) {
+        client.resource(yaml(
+                        "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: "
+                                + name + "}, webhooks: [{name: " + name
+                                + ".example.com, sideEffects: None, admissionReviewVersions: [v1],"
+                                + " objectSelector: {matchLabels: " + pods + "},"
+                                + " clientConfig: {service: {namespace: default, name: hook}},"
+                                + " rules: [{apiGroups: [''], apiVersions: [v1], resources: [pods], operations: [CREATE]}]}]}",
+                        ValidatingWebhookConfiguration.class))
+                .create();
+    }
+
+    @Test
+    void aNamespaceThatCannotGoIsTold() {
+        var namespace = client.resource(
+                        yaml("{apiVersion: v1, kind: Namespace, metadata: {name: stays}}", Namespace.class))
+                .create();
+        client.resource(namespace).delete();
+
+        assertThat(new StuckObjects(client, Duration.ofMinutes(-1)).all())
+                .singleElement()
+                .extracting(Symptom::what)
+                .asString()
+                .startsWith("namespace stays has been terminating since ");
+        assertThat(new StuckObjects(client).all())
+                .as("one that is being emptied")
+                .isEmpty();
+    }
+
+    @Test
+    void aNodeWhoseKubeletIsSilentIsKnownBeforeKubernetesCallsItNotReady() throws SocketException {
+        var now = Instant.now();
+        node("lives", "", now.minusSeconds(5));
+        node("newest", "", now);
+        node("silent", "", now.minusSeconds(45));
+        node("cordoned", "unschedulable: true", now.minusSeconds(45));
+        node("dedicated", "taints: [{key: role, effect: NoSchedule}]", now.minusSeconds(45));
+        node(
+                "unreachable",
+                "taints: [{key: node.kubernetes.io/unreachable, effect: NoSchedule}]",
+                now.minusSeconds(90));
+        node("long-gone", "", now.minusSeconds(900));
+
+        assertThat(new StaleLeases(client, Duration.ofMinutes(7)).beside("lives"))
+                .containsOnlyKeys("silent", "unreachable");
+
+        var newest = client.nodes().withName("newest").get();
+        newest.setStatus(yaml(
+                "{addresses: [{type: InternalIP, address: " + addressOfThisMachine()
+                        + "}], daemonEndpoints: {kubeletEndpoint: {Port: 1}}}",
+                NodeStatus.class));
+        client.resource(newest).updateStatus();
+        List.of("lives", "newest").forEach(ClusterSymptomsIT::replica);
+        assertThat(new StaleLeases(client, Duration.ofMinutes(7)).beside("lives"))
+                .as("a kubelet that has just died, beside another pod of its ReplicaSet")
+                .containsKey("newest");
+    }
+
+    /** The API server does not connect to a kubelet on loopback. */
+    private static String addressOfThisMachine() throws SocketException {
+        return NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
+                .map(InetAddress::getHostAddress)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void replica(String node) {
+        client.resource(yaml(
+                        "{apiVersion: v1, kind: Pod, metadata: {name: replica-" + node + ", namespace: default,"
+                                + " ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: web-1,"
+                                + " controller: true}]}, spec: {nodeName: " + node
+                                + ", containers: [{name: main, image: x}]}}",
+                        Pod.class))
+                .create();
+    }
+
+    private static void node(String name, String spec, Instant renewed) {
+        client.resource(yaml(
+                        "{apiVersion: v1, kind: Node, metadata: {name: " + name + "}, spec: {" + spec + "}}",
+                        Node.class))
+                .create();
+        client.resource(yaml(
+                        "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: " + name
+                                + ", namespace: kube-node-lease}, spec: {holderIdentity: " + name + ", renewTime: '"
+                                + DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'")
+                                        .format(renewed.atOffset(ZoneOffset.UTC))
+                                + "'}}",
+                        Lease.class))
+                .create();
+    }
+}

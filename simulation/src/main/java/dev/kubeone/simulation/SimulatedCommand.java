@@ -69,7 +69,7 @@ final class SimulatedCommand {
             case "list-certificates" ->
                 success(
                         host.model().membership().isPresent()
-                                ? SimulatedCa.pem().replaceAll("-----[^-]+-----|\\s", "")
+                                ? "certificate=" + SimulatedCa.pem().replaceAll("-----[^-]+-----|\\s", "")
                                         + " /etc/kubernetes/pki/ca.crt\n"
                                 : "");
             default ->

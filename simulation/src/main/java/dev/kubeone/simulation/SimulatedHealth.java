@@ -15,7 +15,7 @@ final class SimulatedHealth {
         }
         if (controlPlane && model.controlPlane()) {
             lines.add("adminConf=true");
-            lines.add("certificate.ca=" + SimulatedKeys.certificate().replaceAll("-----[A-Z ]+-----|\n", ""));
+            lines.add("certificate=" + SimulatedKeys.certificate().replaceAll("-----[A-Z ]+-----|\n", "") + " ca");
             for (var name : ComponentFacts.OF_KUBERNETES) {
                 lines.add("version." + name + "=" + model.controlPlaneVersion());
                 lines.add("health." + name + "=HEALTHY");

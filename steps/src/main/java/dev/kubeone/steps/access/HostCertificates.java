@@ -11,16 +11,14 @@ import dev.kubeone.model.pki.CertificateList.Entry;
 import dev.kubeone.model.pki.CertificateList.Unchecked;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
+import dev.kubeone.steps.pki.PrintedCertificate;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Parallel;
 import dev.kubeone.steps.step.ScriptReport;
-import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +27,12 @@ import java.util.Objects;
 public record HostCertificates(Hosts hosts) {
     private static final int PARALLEL = 16;
     private static final Command LIST = new Command(
-            "list-certificates", Script.file("access/list-certificates.sh").text(), Map.of(), Duration.ofSeconds(20));
+            "list-certificates",
+            Script.file("access/list-certificates.sh")
+                    .with(PrintedCertificate.FUNCTIONS)
+                    .text(),
+            Map.of(),
+            Duration.ofSeconds(20));
 
     public CertificateList list(KubeOneCluster manifest) throws InterruptedException {
         var lists = Parallel.map(PARALLEL, manifest.hosts(), this::read);
@@ -61,22 +64,17 @@ public record HostCertificates(Hosts hosts) {
     static CertificateList parse(String host, String output) {
         var entries = new ArrayList<Entry>();
         var unchecked = new ArrayList<Unchecked>();
-        output.lines()
-                .map(line -> line.split(" ", 2))
-                .filter(words -> words.length == 2)
-                .forEach(words -> {
-                    try {
-                        entries.add(entry(host, words[1], Base64.getDecoder().decode(words[0])));
-                    } catch (GeneralSecurityException | IllegalArgumentException e) {
-                        unchecked.add(new Unchecked(host, words[1] + " does not contain a valid certificate"));
-                    }
-                });
+        for (var printed : PrintedCertificate.in(output)) {
+            try {
+                entries.add(entry(host, printed.name(), printed.parsed().orElseThrow(GeneralSecurityException::new)));
+            } catch (GeneralSecurityException e) {
+                unchecked.add(new Unchecked(host, printed.name() + " does not contain a valid certificate"));
+            }
+        }
         return new CertificateList("", entries, unchecked);
     }
 
-    private static Entry entry(String host, String file, byte[] der) throws GeneralSecurityException {
-        var certificate = (X509Certificate)
-                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
+    private static Entry entry(String host, String file, X509Certificate certificate) throws GeneralSecurityException {
         var names = Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.<List<?>>of());
         return new Entry(
                 host,
@@ -90,6 +88,6 @@ public record HostCertificates(Hosts hosts) {
                         .map(Object::toString)
                         .toList(),
                 certificate.getNotAfter().toInstant().toEpochMilli(),
-                Sha256.hex(der));
+                Sha256.hex(certificate.getEncoded()));
     }
 }

@@ -20,6 +20,7 @@ import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.kubernetes.pods.Workload;
+import dev.kubeone.steps.pki.PrintedCertificate;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Parallel;
 import dev.kubeone.steps.step.ScriptReport;
@@ -33,8 +34,8 @@ import java.util.stream.Stream;
 
 /** Checks a cluster over SSH and its API. It writes nothing, and relies on no record of an earlier run. */
 public final class HealthObserver {
-    static final Script SCRIPT =
-            UpdatesCheck.withRebootReasons(MemberReport.printedBy(Script.file("health/host-health.sh")));
+    static final Script SCRIPT = UpdatesCheck.withRebootReasons(
+            MemberReport.printedBy(Script.file("health/host-health.sh").with(PrintedCertificate.FUNCTIONS)));
 
     /** More than the sum of the limits of the script's probes. */
     private static final Duration LIMIT = Duration.ofSeconds(40);

@@ -4,11 +4,8 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.health.Condition;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.steps.etcd.report.MemberReport;
-import java.io.ByteArrayInputStream;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
+import dev.kubeone.steps.pki.PrintedCertificate;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,12 +24,12 @@ record HostReport(
         HostConfig host,
         boolean controlPlane,
         Map<String, String> values,
+        List<PrintedCertificate> certificates,
         MemberReport etcd,
         @Nullable Failure failure) {
     static final Condition UNREACHABLE = Condition.unknown("the host could not be checked");
 
     private static final Pattern NODE = Pattern.compile("CN=system:node:([^,]+)");
-    private static final String CERTIFICATE = "certificate.";
 
     static HostReport of(HostConfig host, boolean controlPlane, String output) {
         var values = new TreeMap<String, String>();
@@ -40,11 +37,11 @@ record HostReport(
                 .map(line -> line.split("=", 2))
                 .filter(parts -> parts.length == 2)
                 .forEach(parts -> values.put(parts[0], parts[1].strip()));
-        return new HostReport(host, controlPlane, values, MemberReport.of(output), null);
+        return new HostReport(host, controlPlane, values, PrintedCertificate.in(output), MemberReport.of(output), null);
     }
 
     static HostReport failed(HostConfig host, boolean controlPlane, Failure failure) {
-        return new HostReport(host, controlPlane, Map.of(), MemberReport.failed(failure), failure);
+        return new HostReport(host, controlPlane, Map.of(), List.of(), MemberReport.failed(failure), failure);
     }
 
     String name() {
@@ -105,20 +102,18 @@ record HostReport(
     }
 
     List<String> certificateNames() {
-        return values.keySet().stream()
-                .filter(key -> key.startsWith(CERTIFICATE))
-                .map(key -> key.substring(CERTIFICATE.length()))
+        return certificates.stream()
+                .map(PrintedCertificate::name)
+                .distinct()
+                .sorted()
                 .toList();
     }
 
-    /** Returns empty if the certificate is missing or cannot be parsed. */
+    /** Returns a file's first certificate, or empty if it is missing or cannot be parsed. */
     Optional<X509Certificate> certificate(String name) {
-        try {
-            var encoded = Base64.getMimeDecoder().decode(values.getOrDefault(CERTIFICATE + name, ""));
-            return Optional.of((X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded)));
-        } catch (CertificateException | IllegalArgumentException unreadable) {
-            return Optional.empty();
-        }
+        return certificates.stream()
+                .filter(printed -> printed.name().equals(name))
+                .findFirst()
+                .flatMap(PrintedCertificate::parsed);
     }
 }

@@ -49,11 +49,6 @@ probe() {
   esac
 }
 
-# certificate <name>: prints the first certificate on standard input, and never a key that follows it
-certificate() {
-  echo "certificate.$1=$(awk '/^-----END CERTIFICATE/ {done = 1} inside && !done {printf "%s", $1} /^-----BEGIN CERTIFICATE/ {inside = 1}')"
-}
-
 echo "hostname=$(uname -n)"
 if [[ -n $(reboot_reasons) ]]; then echo "rebootRequired=true"; fi
 if [[ -e $kubernetes/admin.conf ]]; then echo "adminConf=true"; fi
@@ -61,18 +56,15 @@ if [[ -e $kubernetes/kubelet.conf ]]; then
   echo "member=true"
   echo "version.kubelet=$(timeout 5 kubelet --version 2>/dev/null | sed 's/.* v//' || true)"
   echo "kubelet=$(timeout 5 systemctl is-active kubelet 2>/dev/null || true)"
-  client=/var/lib/kubelet/pki/kubelet-client-current.pem
-  if [[ -e $client ]]; then certificate kubelet-client <"$client"; fi
+  print_certificate_file kubelet-client /var/lib/kubelet/pki/kubelet-client-current.pem
 fi
 if [[ $CONTROL_PLANE != true ]]; then exit 0; fi
 
 for name in ca apiserver apiserver-etcd-client apiserver-kubelet-client front-proxy-{ca,client} etcd/{ca,server,peer,healthcheck-client}; do
-  if [[ -e $kubernetes/pki/$name.crt ]]; then certificate "${name/\//-}" <"$kubernetes/pki/$name.crt"; fi
+  print_certificate_file "${name/\//-}" "$kubernetes/pki/$name.crt"
 done
 for name in {admin,super-admin,controller-manager,scheduler}.conf; do
-  if grep -qs 'client-certificate-data: ' "$kubernetes/$name"; then
-    { sed -n 's/^ *client-certificate-data: //p' "$kubernetes/$name" | base64 -d 2>/dev/null || true; } | certificate "$name"
-  fi
+  print_embedded_certificates "$name" "$kubernetes/$name" client-certificate
 done
 
 # Each probe prints its lines at once, so that they are not interleaved.

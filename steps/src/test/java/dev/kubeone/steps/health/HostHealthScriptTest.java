@@ -77,7 +77,7 @@ class HostHealthScriptTest {
         var report = report("return 7");
 
         assertThat(report.nodeName()).isEqualTo("ip-1");
-        assertThat(report.values().toString())
+        assertThat(report.toString())
                 .doesNotContain(Files.readAllLines(root.resolve("key")).get(2));
         assertThat(report.certificateNames()).containsExactly("admin.conf", "etcd-peer", "kubelet-client");
         var unparsed = Condition.unknown("it cannot be parsed");

@@ -8,7 +8,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
 import dev.kubeone.workflows.payloads.LargePayloads;
-import dev.kubeone.workflows.trust.BackupScheduleProofs;
+import dev.kubeone.workflows.trust.ScheduleProofs;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.api.common.v1.WorkflowType;
@@ -72,17 +72,17 @@ public final class BackupScheduleStore {
     }
 
     /** Gives the cluster's schedule, if it has one, the manifest that a run has applied. */
-    void follow(String cluster, String taskQueue, Supplier<KubeOneCluster> manifest, BackupScheduleProofs proofs) {
+    void follow(String cluster, String taskQueue, Supplier<KubeOneCluster> manifest, ScheduleProofs proofs) {
         store.find(cluster, taskQueue)
                 .ifPresent(found -> store.change(found, current -> following(current, manifest.get(), proofs)));
     }
 
-    private StoredSchedule following(StoredSchedule schedule, KubeOneCluster manifest, BackupScheduleProofs proofs) {
+    private StoredSchedule following(StoredSchedule schedule, KubeOneCluster manifest, ScheduleProofs proofs) {
         var input = request(schedule)
                 .filter(request -> !request.manifest().equals(manifest))
                 .map(request -> encoded(request.with(manifest)));
-        return input.map(next -> schedule.withHeader(
-                                proofs.countersigned(schedule.cluster(), schedule.header(), schedule.input(), next))
+        return input.map(next -> schedule.withHeader(proofs.countersignedBackup(
+                                schedule.cluster(), schedule.header(), schedule.input(), next))
                         .with(changed -> changed.getActionBuilder()
                                 .getStartWorkflowBuilder()
                                 .setTaskQueue(TaskQueue.newBuilder()

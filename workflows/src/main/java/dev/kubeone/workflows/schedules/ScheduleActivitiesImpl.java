@@ -117,7 +117,7 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
                             Names.clusterOfWorkflow(info().getWorkflowId()),
                             info().getActivityTaskQueue(),
                             () -> signedStart().input(RunRequest.class).manifest(),
-                            proofs.ofBackups());
+                            proofs);
         } catch (NotProvenException | OperatorException | StatusRuntimeException failed) {
             LOG.warn(
                     "{}: the backup schedule keeps its previous manifest: {}",

@@ -30,6 +30,10 @@ public final class ScheduleStore {
         this.ids = ids;
     }
 
+    public String id(String cluster) {
+        return ids.apply(cluster);
+    }
+
     /** @throws StatusRuntimeException with NOT_FOUND if the cluster has no schedule */
     public StoredSchedule read(String cluster) {
         var description = client.getWorkflowServiceStubs()

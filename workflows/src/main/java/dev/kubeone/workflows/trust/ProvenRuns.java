@@ -38,13 +38,13 @@ final class ProvenRuns {
     private final Map<String, Verdict> verdicts = latest(REMEMBERED);
 
     /** Few, because each has all its manifests. */
-    private final Map<String, Rollout> rollouts = latest(8);
+    private final Map<String, ProvenRollout> rollouts = latest(8);
 
     private final String site;
 
     private record Verdict(String principal, @Nullable NotProvenException refusal) {}
 
-    private record Rollout(String principal, RolloutProof proof) {}
+    private record ProvenRollout(String principal, RolloutProof proof) {}
 
     ProvenRuns(WorkflowClient client, Signatures signatures, Nonces nonces, Vouchers vouchers, String site) {
         this.site = site;
@@ -79,13 +79,13 @@ final class ProvenRuns {
         return rollout(workflow, run).principal();
     }
 
-    private Rollout rollout(String workflow, String run) {
+    private ProvenRollout rollout(String workflow, String run) {
         var rollout = verifiedRollout(workflow, run);
         rollout.proof().requireAuthorized(site, signatures);
         return rollout;
     }
 
-    private Rollout verifiedRollout(String workflow, String run) {
+    private ProvenRollout verifiedRollout(String workflow, String run) {
         var rollout = rollouts.get(run);
         if (rollout == null) {
             var start = original(workflow, run);
@@ -93,7 +93,7 @@ final class ProvenRuns {
             RolloutProof.requireValid(request, workflow, start);
             var principal = signed(
                     workflow, run, start, WorkflowTypes.FLEET.roleOf(request), RolloutProof.reach(request, site));
-            rollout = new Rollout(principal, new RolloutProof(request, proof(start)));
+            rollout = new ProvenRollout(principal, new RolloutProof(request, proof(start)));
             rollouts.put(run, rollout);
         }
         return rollout;
@@ -138,15 +138,13 @@ final class ProvenRuns {
         if (start.event().hasParentWorkflowExecution()) {
             return ofParent(workflow, start);
         }
-        if (start.type().equals(BackupScheduleProofs.TYPE)) {
+        if (start.type().equals(ScheduleProofs.BACKUP_TYPE)) {
             var backup = start.input(ScheduledBackup.class);
-            return schedules
-                    .ofBackups()
-                    .principal(
-                            backup.manifest().name(),
-                            start.event().getHeader(),
-                            start.event().getInput(),
-                            signatures.about(reach(workflow, start, backup)));
+            return schedules.backupPrincipal(
+                    backup.manifest().name(),
+                    start.event().getHeader(),
+                    start.event().getInput(),
+                    signatures.about(reach(workflow, start, backup)));
         }
         return start.type().equals(RunTypes.SCHEDULED) ? ofSchedule(workflow, start) : signed(workflow, run, start);
     }

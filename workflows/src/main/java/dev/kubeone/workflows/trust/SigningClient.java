@@ -33,31 +33,25 @@ public final class SigningClient extends WorkflowClientInterceptorBase {
      * @param input the request as the schedule stores it, possibly encoded by another release
      */
     public io.temporal.api.common.v1.Header schedule(String id, ScheduledRequest request, Payloads input) {
-        var statement = statement(
-                Statement.SCHEDULE,
-                id,
-                RunTypes.SCHEDULED,
-                "",
-                InputDigest.of(input),
-                UUID.randomUUID().toString());
-        var proof = Proof.of(statement, WorkflowTypes.SCHEDULED_RECONCILE.roleOf(request), signer);
-        return io.temporal.api.common.v1.Header.newBuilder()
-                .putAllFields(proof.into(Map.of()))
-                .build();
+        return scheduleHeader(id, RunTypes.SCHEDULED, WorkflowTypes.SCHEDULED_RECONCILE.roleOf(request), input);
     }
 
     /** Like {@link #schedule}, for a cluster's backup schedule. */
     public io.temporal.api.common.v1.Header backupSchedule(String cluster, Payloads input) {
+        return scheduleHeader(
+                Names.backupSchedule(cluster), ScheduleProofs.BACKUP_TYPE, ScheduleProofs.BACKUP_ROLE, input);
+    }
+
+    private io.temporal.api.common.v1.Header scheduleHeader(String id, String type, Role role, Payloads input) {
         var statement = statement(
                 Statement.SCHEDULE,
-                Names.backupSchedule(cluster),
-                BackupScheduleProofs.TYPE,
+                id,
+                type,
                 "",
                 InputDigest.of(input),
                 UUID.randomUUID().toString());
         return io.temporal.api.common.v1.Header.newBuilder()
-                .putAllFields(
-                        Proof.of(statement, BackupScheduleProofs.ROLE, signer).into(Map.of()))
+                .putAllFields(Proof.of(statement, role, signer).into(Map.of()))
                 .build();
     }
 

@@ -3,7 +3,7 @@ package dev.kubeone.lab;
 import dev.kubeone.activities.kubernetes.TunnelledApis;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
@@ -51,7 +51,7 @@ final class InProcess implements AutoCloseable {
         services = new StepServices(
                 hosts,
                 new TunnelledApis(hosts),
-                new SnapshotDirectory(folder.resolve("snapshots")),
+                StoredSnapshots.in(folder.resolve("snapshots")),
                 Secrets.WITHOUT_KEY,
                 new DirectWeb(),
                 new Components(new HelmTemplates()));

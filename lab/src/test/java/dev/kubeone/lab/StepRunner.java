@@ -1,7 +1,7 @@
 package dev.kubeone.lab;
 
 import dev.kubeone.activities.kubernetes.TunnelledApis;
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.helm.HelmTemplates;
 import dev.kubeone.hosts.Hosts;
@@ -31,14 +31,14 @@ public final class StepRunner implements AutoCloseable {
     private final String cluster;
     private final KubeOneCluster manifest;
     private final Hosts hosts;
-    private final SnapshotDirectory snapshots;
+    private final StoredSnapshots snapshots;
     private final List<String> said = new CopyOnWriteArrayList<>();
 
     public StepRunner(String cluster, Path manifest, Path folder) {
         this.cluster = cluster;
         this.manifest = read(manifest);
         this.hosts = new SshHosts(SshOptions.withKnownHosts(folder.resolve("known_hosts")));
-        this.snapshots = new SnapshotDirectory(folder.resolve("snapshots"));
+        this.snapshots = StoredSnapshots.in(folder.resolve("snapshots"));
     }
 
     /** @param host the host's display name, or "cluster" */

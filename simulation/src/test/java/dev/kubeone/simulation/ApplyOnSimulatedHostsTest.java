@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.ControlPlane;
@@ -187,7 +187,7 @@ class ApplyOnSimulatedHostsTest {
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         List<String> output = new ArrayList<>();
-        var services = SimulatedServices.of(world, new SnapshotDirectory(folder.resolve("snapshots")));
+        var services = SimulatedServices.of(world, StoredSnapshots.in(folder.resolve("snapshots")));
         Operations.step(step.name()).run(new StepContext(input, services, output::add));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -366,7 +366,7 @@ class MachinesOnSimulatedHostsTest {
                 .controlPlanes(wanted.controlPlane().hosts())
                 .source(ObjectSource.of(step, wanted, ExampleCluster.addons()))
                 .build();
-        var services = SimulatedServices.of(world, new SnapshotDirectory(folder.resolve("snapshots")));
+        var services = SimulatedServices.of(world, StoredSnapshots.in(folder.resolve("snapshots")));
         return Operations.step(step.name()).run(new StepContext(input, services, new Skipping(time, said)));
     }
 

@@ -2,10 +2,11 @@ package dev.kubeone.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
@@ -208,13 +209,19 @@ class SafetyStepsTest {
     }
 
     @Test
-    void workloadsAreCheckedSeveralTimesInARow() {
-        var inputs = Map.of("EXCEPT", "", "PASSES", "2", "LIMIT_SECONDS", "30");
+    void aWorkloadThatFailsAfterTheFirstCheckStopsTheGate() throws IOException {
+        var gate = step("CheckWorkloads", Map.of("EXCEPT", "", "PASSES", "2", "LIMIT_SECONDS", "30"));
+        assertThat(run(new CheckWorkloads(), gate, "run-1").message()).contains("2 times in a row");
+        var file = Files.createDirectories(faults().getParent()).resolve("cluster.yaml");
 
-        assertThat(run(new CheckWorkloads(), step("CheckWorkloads", inputs), "run-1")
-                        .message())
-                .contains("2 times in a row");
-        assertThat(said).anyMatch(line -> line.contains("passed 1 of 2 checks in a row"));
+        assertThatThrownBy(() -> run(new CheckWorkloads(), gate, "run-2", line -> {
+                    if (line != null && line.contains("passed 1 of 2")) {
+                        assertDoesNotThrow(
+                                () -> Files.writeString(file, "failing: {deployment kube-system/metrics-server: {}}"));
+                    }
+                }))
+                .isInstanceOf(OperatorException.class)
+                .hasMessageContaining("metrics-server has 0 of 1 replicas");
     }
 
     @Test
@@ -308,8 +315,8 @@ class SafetyStepsTest {
         return step.run(new StepContext(input, SimulatedServices.of(world, store()), progress));
     }
 
-    private SnapshotDirectory store() {
-        return new SnapshotDirectory(folder.resolve("snapshots"));
+    private StoredSnapshots store() {
+        return StoredSnapshots.in(folder.resolve("snapshots"));
     }
 
     private NodeFacts node() {

@@ -1,6 +1,6 @@
 package dev.kubeone.simulation;
 
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.helm.HelmTemplates;
 import dev.kubeone.steps.addons.objects.Components;
@@ -15,7 +15,7 @@ final class SimulatedServices {
 
     /** For steps that do not store snapshots. */
     static StepServices of(SimulatedWorld world) {
-        return of(world, new SnapshotDirectory(Path.of("target", "no-snapshots")));
+        return of(world, StoredSnapshots.in(Path.of("target", "no-snapshots")));
     }
 
     static StepServices of(SimulatedWorld world, SnapshotStore store) {

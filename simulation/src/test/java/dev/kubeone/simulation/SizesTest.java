@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -116,7 +116,7 @@ class SizesTest {
         Operations.step(step.name())
                 .run(new StepContext(
                         input,
-                        SimulatedServices.of(world, new SnapshotDirectory(folder.resolve("snapshots"))),
+                        SimulatedServices.of(world, StoredSnapshots.in(folder.resolve("snapshots"))),
                         any -> {}));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -175,7 +175,7 @@ final class StepHarness {
                 .workers(manifest.staticWorkers().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
-        var services = SimulatedServices.of(world, new SnapshotDirectory(folder.resolve("snapshots")));
+        var services = SimulatedServices.of(world, StoredSnapshots.in(folder.resolve("snapshots")));
         var observer = new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time));
         return Operations.step(step.name())
                 .run(new StepContext(input, services, new Skipping(time), observer::diagnose));

@@ -1,13 +1,14 @@
 package dev.kubeone.worker;
 
 import dev.kubeone.activities.backup.EncryptedBackups;
-import dev.kubeone.activities.snapshots.ArchiveDirectory;
-import dev.kubeone.activities.snapshots.S3Snapshots;
-import dev.kubeone.activities.snapshots.SerializedSnapshots;
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.ArchiveFiles;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.steps.snapshots.SnapshotStore;
+import dev.kubeone.workflows.stores.DirectoryStore;
+import dev.kubeone.workflows.stores.FileStore;
 import dev.kubeone.workflows.stores.S3Options;
+import dev.kubeone.workflows.stores.S3Store;
 import dev.kubeone.workflows.stores.StoreLocation;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Optional;
 
 /** The location of etcd snapshots. Exactly one component is present. */
 record SnapshotConfig(Optional<Path> folder, Optional<S3Options> s3) {
+    private static final String VARIABLE = "KUBEONE_SNAPSHOTS";
 
     /**
      * Reads KUBEONE_SNAPSHOTS; see {@link StoreLocation}. The default is in the state directory.
@@ -22,19 +24,21 @@ record SnapshotConfig(Optional<Path> folder, Optional<S3Options> s3) {
      * @throws IllegalArgumentException if a variable has an invalid value
      */
     static SnapshotConfig from(Map<String, String> environment, Path state) {
-        return StoreLocation.named("KUBEONE_SNAPSHOTS", environment)
+        return StoreLocation.named(VARIABLE, environment)
                 .map(place -> new SnapshotConfig(place.folder(), place.s3()))
                 .orElseGet(() -> new SnapshotConfig(Optional.of(state.resolve("snapshots")), Optional.empty()));
     }
 
     EncryptedBackups backups(SnapshotStore snapshots, WorkerKey key) {
-        var files = s3.map(options -> new S3Snapshots(options).archives())
-                .orElseGet(() -> new ArchiveDirectory(folder.orElseThrow()));
-        return new EncryptedBackups(files, snapshots, key);
+        return new EncryptedBackups(new ArchiveFiles(files()), snapshots, key);
     }
 
     SnapshotStore store() {
-        return new SerializedSnapshots(
-                s3.<SnapshotStore>map(S3Snapshots::new).orElseGet(() -> new SnapshotDirectory(folder.orElseThrow())));
+        return new StoredSnapshots(files());
+    }
+
+    private FileStore files() {
+        return s3.<FileStore>map(options -> new S3Store(options, VARIABLE))
+                .orElseGet(() -> DirectoryStore.ofWorker(folder.orElseThrow()));
     }
 }

@@ -167,10 +167,7 @@ class ArchitectureTest {
     void clientOfS3StoresIsSeenWhereFilesAreKeptOnly() {
         holds(noClasses()
                 .that()
-                .resideOutsideOfPackages(
-                        "dev.kubeone.activities.snapshots..",
-                        "dev.kubeone.workflows.payloads..",
-                        "dev.kubeone.workflows.stores..")
+                .resideOutsideOfPackage("dev.kubeone.workflows.stores..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("software.amazon.."));

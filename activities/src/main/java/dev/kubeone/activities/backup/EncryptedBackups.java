@@ -14,6 +14,7 @@ import dev.kubeone.steps.snapshots.BareSnapshots;
 import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.workflows.backup.BackupArchive;
 import dev.kubeone.workflows.backup.OpenArchive;
+import dev.kubeone.workflows.stores.FileStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -227,7 +228,7 @@ public final class EncryptedBackups implements BackupStore {
         });
     }
 
-    private <T> T read(String cluster, String name, ArchiveFiles.Reader<T> reader) {
+    private <T> T read(String cluster, String name, FileStore.Reader<T> reader) {
         var file = name + BackupArchive.EXTENSION;
         return files.read(cluster, file, reader)
                 .orElseThrow(

@@ -1,9 +1,9 @@
 package dev.kubeone.activities.snapshots;
 
-import dev.kubeone.steps.snapshots.SnapshotStore.Content;
-import java.io.IOException;
-import java.io.InputStream;
+import dev.kubeone.workflows.stores.FileStore;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,31 +11,54 @@ import java.util.Optional;
  * The files of backups, stored next to the snapshots as {@code _backups/<cluster>/<file>}. Every method throws {@code
  * OperatorException} if the store is unavailable.
  */
-public interface ArchiveFiles {
-
+public record ArchiveFiles(FileStore store) {
     /** No cluster can have this name, so the snapshot store ignores it. */
-    String DIRECTORY = "_backups";
+    private static final String DIRECTORY = "_backups/";
 
     /** Workers write concurrently, so only an incomplete file of this age is known to be abandoned. */
-    Duration ABANDONED = Duration.ofDays(1);
+    private static final Duration ABANDONED = Duration.ofDays(1);
 
-    String place(String cluster, String file);
+    public String place(String cluster, String file) {
+        return store.place(path(cluster, file));
+    }
 
-    List<String> clusters();
+    public List<String> clusters() {
+        return store.using("list backups", () -> store.directories(DIRECTORY));
+    }
 
-    List<String> list(String cluster);
+    public List<String> list(String cluster) {
+        return store.using(
+                "list backups", () -> List.copyOf(store.files(path(cluster, "")).keySet()));
+    }
 
     /** Returns empty if the file does not exist. */
-    <T> Optional<T> read(String cluster, String file, Reader<T> reader);
+    public <T> Optional<T> read(String cluster, String file, FileStore.Reader<T> reader) {
+        return store.using("read " + place(cluster, file), () -> {
+            try {
+                return Optional.of(store.read(path(cluster, file), reader));
+            } catch (NoSuchFileException missing) {
+                return Optional.empty();
+            }
+        });
+    }
 
     /** Creates or replaces a file atomically. If {@code content} throws, the store is unchanged. */
-    void write(String cluster, String file, Content content);
+    public void write(String cluster, String file, FileStore.Writer content) {
+        store.using("store " + place(cluster, file), () -> {
+            store.removeIncomplete(path(cluster, ""), Instant.now().minus(ABANDONED));
+            store.write(path(cluster, file), content);
+            return file;
+        });
+    }
 
-    void delete(String cluster, String file);
+    public void delete(String cluster, String file) {
+        store.using("delete " + place(cluster, file), () -> {
+            store.delete(path(cluster, file));
+            return file;
+        });
+    }
 
-    /** Consumes a file. */
-    @FunctionalInterface
-    interface Reader<T> {
-        T read(InputStream file) throws IOException;
+    private static String path(String cluster, String file) {
+        return DIRECTORY + StoredSnapshots.safe(cluster) + "/" + StoredSnapshots.safe(file);
     }
 }

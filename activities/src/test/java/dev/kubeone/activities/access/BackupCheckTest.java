@@ -2,7 +2,7 @@ package dev.kubeone.activities.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.steps.snapshots.BareSnapshots;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ class BackupCheckTest {
     void anUnusableStoreIsReportedAsUnknown() throws Exception {
         Files.createFile(directory.resolve("demo"));
 
-        assertThat(error(Duration.ofMinutes(1))).contains("NotDirectoryException");
+        assertThat(error(Duration.ofMinutes(1))).endsWith("demo is not a directory");
     }
 
     @Test
@@ -32,7 +32,7 @@ class BackupCheckTest {
     }
 
     private String error(Duration limit) throws InterruptedException {
-        try (var check = new BackupCheck(new BareSnapshots(new SnapshotDirectory(directory)), "demo")) {
+        try (var check = new BackupCheck(new BareSnapshots(StoredSnapshots.in(directory)), "demo")) {
             return check.result(limit).error();
         }
     }

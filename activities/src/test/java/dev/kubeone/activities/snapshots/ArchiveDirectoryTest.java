@@ -3,6 +3,7 @@ package dev.kubeone.activities.snapshots;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.snapshots.SnapshotStore;
+import dev.kubeone.workflows.stores.DirectoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,12 +19,12 @@ class ArchiveDirectoryTest extends BackupStoreContract {
 
     @Override
     ArchiveFiles files() {
-        return new ArchiveDirectory(directory);
+        return new ArchiveFiles(DirectoryStore.ofWorker(directory));
     }
 
     @Override
     SnapshotStore snapshots() {
-        return new SnapshotDirectory(directory);
+        return StoredSnapshots.in(directory);
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.Resources;
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
 class PayloadsInS3Test {
     private static final WorkflowSerializationContext DEMO =
-            new WorkflowSerializationContext("default", "cluster/demo");
+            new WorkflowSerializationContext("default", "cluster/demo.example");
     private static final Payload PAYLOAD = Payload.newBuilder()
             .setData(ByteString.copyFromUtf8("marker".repeat(30_000)))
             .build();
@@ -56,7 +56,10 @@ class PayloadsInS3Test {
                 "KUBEONE_PAYLOADS_ENDPOINT", "http://127.0.0.1:" + server.port(),
                 "KUBEONE_PAYLOADS_KEY", key.toString());
         var references = NamedStore.of(environment).withContext(DEMO).encode(List.of(PAYLOAD, PAYLOAD));
-        assertThat(server.keys("payloads")).hasSize(1);
+        assertThat(server.keys("payloads"))
+                .singleElement()
+                .asString()
+                .matches("payloads/cluster%2Fdemo.example/\\p{XDigit}{64}");
         assertThat(NamedStore.of(environment).decode(references)).containsExactly(PAYLOAD, PAYLOAD);
     }
 

@@ -13,6 +13,8 @@ import dev.kubeone.testing.TinyProxy;
 import dev.kubeone.testing.Tools;
 import dev.kubeone.workflows.http.Http;
 import dev.kubeone.workflows.stores.S3Options;
+import dev.kubeone.workflows.stores.S3Parts;
+import dev.kubeone.workflows.stores.S3Store;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -136,7 +138,8 @@ class RealS3IT {
 
         public static void main(String[] arguments) throws IOException {
             var endpoint = Optional.of(URI.create(System.getenv("AWS_ENDPOINT_URL")));
-            var files = new S3Snapshots(new S3Options(BUCKET, arguments[0], endpoint, true, "")).archives();
+            var files = new ArchiveFiles(
+                    new S3Store(new S3Options(BUCKET, arguments[0], endpoint, true, ""), "KUBEONE_SNAPSHOTS"));
             try {
                 files.write("demo", "backup", sink -> sink.write(new byte[Integer.parseInt(arguments[1])]));
                 System.out.println("read "

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.stores.S3Options;
+import dev.kubeone.workflows.stores.S3Parts;
+import dev.kubeone.workflows.stores.S3Store;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -22,13 +24,14 @@ class S3ArchivesTest extends BackupStoreContract {
 
     private static S3Server server;
 
-    private final S3Snapshots store = new S3Snapshots(
+    private final S3Store store = new S3Store(
             new S3Options(
                     S3Server.BUCKET,
                     "test-" + UUID.randomUUID(),
                     Optional.of(URI.create("http://127.0.0.1:" + server.port())),
                     true,
                     ""),
+            "KUBEONE_SNAPSHOTS",
             StaticCredentialsProvider.create(AwsBasicCredentials.create(S3Server.ID, S3Server.SECRET)));
 
     @BeforeAll
@@ -43,12 +46,12 @@ class S3ArchivesTest extends BackupStoreContract {
 
     @Override
     ArchiveFiles files() {
-        return store.archives();
+        return new ArchiveFiles(store);
     }
 
     @Override
-    S3Snapshots snapshots() {
-        return store;
+    StoredSnapshots snapshots() {
+        return new StoredSnapshots(store);
     }
 
     @Test
@@ -66,5 +69,15 @@ class S3ArchivesTest extends BackupStoreContract {
         assertThat(files().read("demo", "file", InputStream::readAllBytes).orElseThrow())
                 .hasSize(large.length);
         assertThat(server.unfinished()).isZero();
+    }
+
+    @Test
+    void listsDirectoriesApartFromFiles() throws IOException {
+        store.write("cluster%2Fa.b/1", sink -> sink.write(1));
+        store.write("top", sink -> sink.write(1));
+
+        assertThat(store.directories("")).containsExactly("_backups", "cluster%2Fa.b");
+        assertThat(store.files("")).containsOnlyKeys("top");
+        assertThat(store.files("cluster%2Fa.b/")).containsOnlyKeys("1");
     }
 }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.snapshots.SnapshotStore;
-import dev.kubeone.workflows.stores.S3Clients;
 import dev.kubeone.workflows.stores.S3Options;
+import dev.kubeone.workflows.stores.S3Store;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -121,17 +121,14 @@ class S3SnapshotsTest extends SnapshotStoreContract {
     /** A worker that is killed during an upload leaves these objects behind. */
     @Test
     void unfinishedUploadsAndContentsWithoutARecordGoWithTheNextSnapshot() throws Exception {
-        var parts = new S3Parts(
-                S3Clients.open(options(S3Server.BUCKET, ""), OURS),
-                options(S3Server.BUCKET, ""),
-                prefix + "/demo/b.db");
-        large(parts);
-        var whole = new S3Parts(
-                S3Clients.open(options(S3Server.BUCKET, ""), OURS),
-                options(S3Server.BUCKET, ""),
-                prefix + "/demo/c.db");
-        whole.write(CONTENT);
-        whole.finish();
+        var files = new S3Store(options(S3Server.BUCKET, ""), "KUBEONE_SNAPSHOTS", OURS);
+        // An Error bypasses the cleanup of a failed write.
+        assertThatThrownBy(() -> files.write("demo/b.db", sink -> {
+                    large(sink);
+                    throw new InternalError("killed");
+                }))
+                .hasMessage("killed");
+        files.write("demo/c.db", sink -> sink.write(CONTENT));
         assertThat(server.unfinished()).isEqualTo(1);
         assertThat(store().list("demo")).isEmpty();
 
@@ -158,7 +155,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
         System.setProperty("aws.accessKeyId", S3Server.ID);
         System.setProperty("aws.secretAccessKey", S3Server.SECRET);
         try {
-            assertThat(new S3Snapshots(options(S3Server.BUCKET, "")).list("demo"))
+            assertThat(new StoredSnapshots(new S3Store(options(S3Server.BUCKET, ""), "KUBEONE_SNAPSHOTS")).list("demo"))
                     .isEmpty();
         } finally {
             System.clearProperty("aws.accessKeyId");
@@ -217,7 +214,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
     }
 
     private SnapshotStore store(String bucket, String encryption, AwsCredentialsProvider credentials) {
-        return new S3Snapshots(options(bucket, encryption), credentials);
+        return new StoredSnapshots(new S3Store(options(bucket, encryption), "KUBEONE_SNAPSHOTS", credentials));
     }
 
     private S3Options options(String bucket, String encryption) {

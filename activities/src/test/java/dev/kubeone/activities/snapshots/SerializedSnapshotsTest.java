@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SerializedSnapshotsTest {
     @Test
     void twoAttemptsAtOnceBothKeepTheirs(@TempDir Path folder) throws Exception {
-        var store = new SerializedSnapshots(new SnapshotDirectory(folder));
+        var store = StoredSnapshots.in(folder);
         var digest = digest(CONTENT);
         var half = new CountDownLatch(1);
         var goOn = new CountDownLatch(1);

@@ -19,7 +19,7 @@ class SnapshotDirectoryTest extends SnapshotStoreContract {
 
     @Override
     SnapshotStore store() {
-        return new SnapshotDirectory(folder.resolve("snapshots"));
+        return StoredSnapshots.in(folder.resolve("snapshots"));
     }
 
     @Override
@@ -48,5 +48,32 @@ class SnapshotDirectoryTest extends SnapshotStoreContract {
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining(folder.resolve("snapshots").toString())
                 .hasMessageContaining("check the disk and the permissions");
+    }
+
+    @Test
+    void aSnapshotThatIsDamagedOnDiskIsNotListed() {
+        assertThatThrownBy(() -> store().keep(snapshot("a", digest(CONTENT)), sink -> {
+                    sink.write(CONTENT);
+                    Files.writeString(
+                            folder.resolve("snapshots/demo")
+                                    .resolve(files("demo").get(0)),
+                            "damaged");
+                }))
+                .hasMessageContaining("its digest is");
+
+        assertThat(store().list("demo")).isEmpty();
+    }
+
+    @Test
+    void removesOnlyTheLeftoversOfDeadWorkers() throws Exception {
+        store().keep(snapshot("prod.db-1", digest(CONTENT)), sink -> sink.write(CONTENT));
+        for (var name : List.of("a.db.part", ".1.part", "orphan.db", "notes.txt")) {
+            Files.createFile(folder.resolve("snapshots/demo").resolve(name));
+        }
+
+        store().keep(snapshot("b", digest(CONTENT)), sink -> sink.write(CONTENT));
+
+        assertThat(files("demo"))
+                .containsExactlyInAnyOrder("prod.db-1.db", "prod.db-1.json", "b.db", "b.json", "notes.txt");
     }
 }

@@ -59,7 +59,7 @@ abstract class SnapshotStoreContract {
     }
 
     @Test
-    void rejectsACorruptReadBackAndKeepsOldSnapshots() throws Exception {
+    void rejectsACorruptTransferAndKeepsOldSnapshots() throws Exception {
         store().keep(snapshot("a", digest(CONTENT)), sink -> sink.write(CONTENT));
 
         assertThatThrownBy(() -> store().keep(snapshot("b", digest(CONTENT)), sink -> sink.write(CONTENT, 0, 5)))
@@ -67,6 +67,17 @@ abstract class SnapshotStoreContract {
                 .hasMessageContaining("its digest is")
                 .hasMessageNotContaining("every");
         assertThat(store().list("demo")).extracting(Snapshot::name).containsExactly("a");
+    }
+
+    @Test
+    void aCorruptTransferDoesNotReplaceASnapshotOfTheSameName() throws Exception {
+        var snapshot = snapshot("a", digest(CONTENT));
+        store().keep(snapshot, sink -> sink.write(CONTENT));
+
+        assertThatThrownBy(() -> store().keep(snapshot, sink -> sink.write(CONTENT, 0, 5)))
+                .hasMessageContaining("its digest is");
+
+        assertThat(digest(sink -> store().read(snapshot, sink))).isEqualTo(snapshot.sha256());
     }
 
     @Test

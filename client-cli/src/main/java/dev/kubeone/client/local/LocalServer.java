@@ -13,7 +13,7 @@ import dev.kubeone.workflows.connection.RpcDeadlines;
 import dev.kubeone.workflows.connection.ServerProfile;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.contract.RunAttributes;
-import dev.kubeone.workflows.payloads.PayloadDirectory;
+import dev.kubeone.workflows.payloads.StoredPayloads;
 import io.temporal.api.enums.v1.IndexedValueType;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -168,7 +168,7 @@ final class LocalServer {
     }
 
     private ServerProfile local(ProcessRecord record) {
-        return ServerProfile.plain("127.0.0.1:" + record.port()).with(new PayloadDirectory(folders.payloads()));
+        return ServerProfile.plain("127.0.0.1:" + record.port()).with(StoredPayloads.in(folders.payloads()));
     }
 
     private OperatorException silent(ProcessRecord record, OperatorException cause) {

@@ -1,6 +1,6 @@
 package dev.kubeone.lab.chain;
 
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.lab.LabHosts;
 import dev.kubeone.lab.Program;
 import dev.kubeone.steps.snapshots.Snapshot;
@@ -17,7 +17,7 @@ final class ScratchEtcd {
     /**
      * Restores the snapshot into a temporary etcd on the first control plane node, and counts the keys.
      */
-    long restoredKeys(SnapshotDirectory snapshots, String cluster, Snapshot snapshot) {
+    long restoredKeys(StoredSnapshots snapshots, String cluster, Snapshot snapshot) {
         var file = snapshots.place(cluster, snapshot.name());
         Program.run(Map.of(), "docker", "cp", file, hosts.controlPlane(1) + ":/var/tmp/restore.db")
                 .mustSucceed();

@@ -2,7 +2,7 @@ package dev.kubeone.lab.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.lab.ApiProbe;
 import dev.kubeone.lab.Program;
 import dev.kubeone.lab.UpgradedCluster;
@@ -58,7 +58,7 @@ final class UpgradeToNewest extends Scenario {
         onFirst("ctr -n k8s.io images tag --force $(ctr -n k8s.io images ls -q | grep /pause: | head -1) " + ETCD);
         try (var client = start("start-upgrade", "-y")) {
             UpgradedCluster.awaitStep(hosts, client, controlPlane(1), "KubeadmUpgradeApply");
-            var snapshots = new SnapshotDirectory(file("state/snapshots"));
+            var snapshots = StoredSnapshots.in(file("state/snapshots"));
             var snapshot = snapshots.list(cluster.name()).get(0);
             var etcd = new ScratchEtcd(hosts);
             var keys = etcd.liveKeysAt(snapshot, controlPlane(3));

@@ -4,7 +4,7 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.activities.run.RunLogs;
 import dev.kubeone.activities.run.StepActivity;
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.SafetyFacts.BudgetFacts;
 import dev.kubeone.model.failure.FailureKind;
@@ -128,7 +128,7 @@ final class RehearsedRun {
         var services = new StepServices(
                 world.hosts(),
                 world.apis(),
-                new SnapshotDirectory(folder.resolve("snapshots")),
+                StoredSnapshots.in(folder.resolve("snapshots")),
                 secrets,
                 assumedWeb(),
                 components);

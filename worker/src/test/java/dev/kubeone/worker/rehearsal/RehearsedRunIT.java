@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.SnapshotDirectory;
+import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
@@ -298,7 +298,7 @@ class RehearsedRunIT {
         var services = new StepServices(
                 world.hosts(),
                 world.apis(),
-                new SnapshotDirectory(folder.resolve("real/snapshots")),
+                StoredSnapshots.in(folder.resolve("real/snapshots")),
                 Secrets.WITHOUT_KEY,
                 new DirectWeb(),
                 COMPONENTS);

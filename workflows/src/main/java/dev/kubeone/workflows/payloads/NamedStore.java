@@ -1,6 +1,6 @@
 package dev.kubeone.workflows.payloads;
 
-import dev.kubeone.workflows.stores.S3Credentials;
+import dev.kubeone.workflows.stores.S3Store;
 import dev.kubeone.workflows.stores.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,9 +32,9 @@ public final class NamedStore {
 
     private static PayloadStore store(StoreLocation place, Map<String, String> environment) {
         return place.folder()
-                .<PayloadStore>map(PayloadDirectory::new)
+                .<PayloadStore>map(StoredPayloads::in)
                 .orElseGet(() -> new EncryptedPayloads(
-                        new S3Payloads(place.s3().orElseThrow(), new S3Credentials(), VARIABLE),
+                        new StoredPayloads(new S3Store(place.s3().orElseThrow(), VARIABLE)),
                         key(environment.getOrDefault(KEY, ""))));
     }
 

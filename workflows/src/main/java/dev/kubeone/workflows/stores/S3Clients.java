@@ -15,7 +15,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3Configuration;
 
 /** Creates clients that work with any S3-compatible store and have bounded timeouts. */
-public final class S3Clients {
+final class S3Clients {
     /** Uploading one part at 1 Mbit/s takes slightly more than two minutes. */
     private static final Duration ATTEMPT = Duration.ofMinutes(4);
 
@@ -24,7 +24,7 @@ public final class S3Clients {
 
     private S3Clients() {}
 
-    public static S3Client open(S3Options options, AwsCredentialsProvider credentials) {
+    static S3Client open(S3Options options, AwsCredentialsProvider credentials) {
         AwsHttp.install();
         var builder = S3Client.builder()
                 .credentialsProvider(credentials)

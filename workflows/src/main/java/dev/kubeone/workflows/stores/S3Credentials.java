@@ -20,7 +20,7 @@ import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
  * Uses the first configured source of AWS credentials, in the order of the SDK's default chain. That chain continues
  * when a source fails, so a rejected web identity would silently become the role of the machine.
  */
-public final class S3Credentials implements AwsCredentialsProvider {
+final class S3Credentials implements AwsCredentialsProvider {
     private static final Pattern OF_CREDENTIALS = Pattern.compile(
             "aws_access_key_id|role_arn|web_identity_token_file|credential_process|login_session|sso_.*");
 

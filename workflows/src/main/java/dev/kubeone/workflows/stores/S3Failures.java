@@ -10,20 +10,20 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 
 /** Translates S3 errors into errors for the operator. */
-public final class S3Failures {
+final class S3Failures {
     private static final int LONGEST = 300;
 
     private final S3Options options;
     private final String variable;
 
     /** @param variable the environment variable that specifies the location, and the prefix of related variables */
-    public S3Failures(S3Options options, String variable) {
+    S3Failures(S3Options options, String variable) {
         this.options = options;
         this.variable = variable;
     }
 
     /** Translates an error response from the store. */
-    public OperatorException refused(String what, AwsServiceException e) {
+    OperatorException refused(String what, AwsServiceException e) {
         var code = e.awsErrorDetails() == null ? "" : e.awsErrorDetails().errorCode();
         var status = e.statusCode();
         if ("NoSuchBucket".equals(code)) {
@@ -64,7 +64,7 @@ public final class S3Failures {
     }
 
     /** Translates a request that could not be sent or received no response. */
-    public OperatorException unreached(String what, SdkClientException e) {
+    OperatorException unreached(String what, SdkClientException e) {
         var why = String.valueOf(e.getMessage());
         if (e instanceof S3Credentials.UnavailableException) {
             return failure(
@@ -97,7 +97,7 @@ public final class S3Failures {
                         && Http.untrusted(unsent).isEmpty();
     }
 
-    public OperatorException broken(String what, IOException e) {
+    OperatorException broken(String what, IOException e) {
         return broken(what, e, String.valueOf(e.getMessage()));
     }
 

@@ -21,14 +21,14 @@ class EncryptedPayloadsTest extends PayloadStoreContract {
     private PayloadStore with(byte secret) {
         var key = new byte[32];
         key[0] = secret;
-        return new EncryptedPayloads(new PayloadDirectory(folder), new SecretKeySpec(key, "AES"));
+        return new EncryptedPayloads(StoredPayloads.in(folder), new SecretKeySpec(key, "AES"));
     }
 
     @Test
     void storedPayloadsAreEncryptedAndNeedTheSameKey() {
         var key = new PayloadStore.Key("cluster/demo", "ab".repeat(32));
         store().put(key, "marker-of-a-private-thing".getBytes(StandardCharsets.UTF_8));
-        assertThat(new String(new PayloadDirectory(folder).get(key), StandardCharsets.ISO_8859_1))
+        assertThat(new String(StoredPayloads.in(folder).get(key), StandardCharsets.ISO_8859_1))
                 .doesNotContain("marker");
         assertThatThrownBy(() -> with((byte) 2).get(key)).hasMessageContaining("KUBEONE_PAYLOADS_KEY");
     }

@@ -30,7 +30,7 @@ class LargePayloadsTest {
         var references = workflow().encode(List.of(PAYLOAD, PAYLOAD));
         assertThat(references).hasSize(2).allMatch(PayloadReferences::isReference);
         assertThat(references.get(0)).isEqualTo(references.get(1));
-        assertThat(new PayloadDirectory(folder).of("cluster/demo")).hasSize(1);
+        assertThat(StoredPayloads.in(folder).of("cluster/demo")).hasSize(1);
         assertThat(direct().decode(references)).containsExactly(PAYLOAD, PAYLOAD);
     }
 
@@ -56,14 +56,14 @@ class LargePayloadsTest {
                         .build());
         assertThat(workflow().encode(inline)).isEqualTo(inline);
         assertThat(direct().encode(List.of(PAYLOAD))).containsExactly(PAYLOAD);
-        assertThat(new PayloadDirectory(folder).owners()).isEmpty();
+        assertThat(StoredPayloads.in(folder).owners()).isEmpty();
     }
 
     /** Histories of stored data format 2 contain such references. */
     @Test
     void readsAReferenceInTheFormatOfExternalStorage() {
         var key = PayloadReferences.key("cluster/demo", PAYLOAD.toByteArray());
-        new PayloadDirectory(folder).put(key, PAYLOAD.toByteArray());
+        StoredPayloads.in(folder).put(key, PAYLOAD.toByteArray());
         var reference = Payload.newBuilder()
                 .putMetadata("encoding", ByteString.copyFromUtf8("json/protobuf"))
                 .putMetadata("messageType", ByteString.copyFromUtf8("temporal.api.sdk.v1.ExternalStorageReference"))
@@ -78,7 +78,7 @@ class LargePayloadsTest {
 
     @Test
     void anActivityIsRetriedIfTheStoreIsUnavailable() throws IOException {
-        var activity = LargePayloads.in(new PayloadDirectory(Files.createFile(folder.resolve("file"))))
+        var activity = LargePayloads.in(StoredPayloads.in(Files.createFile(folder.resolve("file"))))
                 .withContext(
                         new ActivitySerializationContext("default", "cluster/demo", "Run", "Step", "queue", false));
 
@@ -92,7 +92,7 @@ class LargePayloadsTest {
     }
 
     private PayloadCodec direct() {
-        return LargePayloads.in(new PayloadDirectory(folder));
+        return LargePayloads.in(StoredPayloads.in(folder));
     }
 
     private PayloadCodec workflow() {

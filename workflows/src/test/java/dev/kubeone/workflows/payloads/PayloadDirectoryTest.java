@@ -15,7 +15,7 @@ class PayloadDirectoryTest extends PayloadStoreContract {
 
     @Override
     PayloadStore store() {
-        return new PayloadDirectory(folder.resolve("payloads"));
+        return StoredPayloads.in(folder.resolve("payloads"));
     }
 
     @Test
@@ -27,5 +27,12 @@ class PayloadDirectoryTest extends PayloadStoreContract {
                     .satisfies(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                             .isEqualTo("rw-------"));
         }
+    }
+
+    @Test
+    void keepsTheReleasedPaths() {
+        store().put(new PayloadStore.Key("cluster/shop.example", "cd"), new byte[] {7});
+
+        assertThat(folder.resolve("payloads/cluster%2Fshop%2Eexample/cd")).hasBinaryContent(new byte[] {7});
     }
 }

@@ -1,9 +1,9 @@
-package dev.kubeone.activities.snapshots;
+package dev.kubeone.workflows.stores;
 
-import dev.kubeone.workflows.stores.S3Options;
 import java.io.ByteArrayInputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -15,17 +15,17 @@ import software.amazon.awssdk.services.s3.model.NoSuchUploadException;
  * Uploads a stream of any size in parts. One part is buffered in memory, so that it can be resent without rereading the
  * source. The object appears atomically when {@link #finish} is called. A small object is sent in a single request.
  */
-final class S3Parts extends OutputStream {
+public final class S3Parts extends OutputStream {
     /** S3 allows 10,000 parts, which is enough for 160 GiB. */
-    static final int PART = 16 * 1024 * 1024;
+    public static final int PART = 16 * 1024 * 1024;
 
     private static final String TYPE = "application/octet-stream";
 
     private final S3Client client;
     private final S3Options options;
     private final String key;
-    private final byte[] part = new byte[PART];
     private final List<CompletedPart> sent = new ArrayList<>();
+    private byte[] part = new byte[0];
     private int filled;
     private String upload = "";
 
@@ -49,6 +49,9 @@ final class S3Parts extends OutputStream {
                 send();
             }
             var some = Math.min(PART - filled, end - from);
+            if (filled + some > part.length) {
+                part = Arrays.copyOf(part, Math.min(PART, Math.max(filled + some, 2 * part.length)));
+            }
             System.arraycopy(bytes, from, part, filled, some);
             filled += some;
             from += some;

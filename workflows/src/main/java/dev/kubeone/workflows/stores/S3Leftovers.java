@@ -1,6 +1,5 @@
-package dev.kubeone.activities.snapshots;
+package dev.kubeone.workflows.stores;
 
-import dev.kubeone.workflows.stores.S3Options;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;

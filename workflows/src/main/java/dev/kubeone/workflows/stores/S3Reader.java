@@ -1,9 +1,8 @@
-package dev.kubeone.activities.snapshots;
+package dev.kubeone.workflows.stores;
 
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -27,18 +26,6 @@ final class S3Reader extends InputStream {
         this.client = client;
         this.bucket = bucket;
         this.key = key;
-    }
-
-    /** @throws IOException if the connection is lost too often or writing to the sink fails */
-    void into(OutputStream sink) throws IOException {
-        try {
-            var piece = new byte[64 * 1024];
-            for (var some = read(piece); some >= 0; some = read(piece)) {
-                sink.write(piece, 0, some);
-            }
-        } finally {
-            close();
-        }
     }
 
     @Override

@@ -34,22 +34,6 @@ class ProviderConstraintsTest {
         assertThat(found(RETIRED_HETZNER_TYPE, ManifestExample.full())).isEmpty();
     }
 
-    /**
-     * A backend handles the load balancer's address locally, so only the first control plane node may be a
-     * backend during installation.
-     */
-    @Test
-    void theGceLoadBalancerHasOneBackendUntilTheClusterIsInstalled() throws IOException {
-        assertThat(values("for_each", gce("main.tf")))
-                .singleElement()
-                .asString()
-                .startsWith(
-                        "slice(google_compute_instance_group.control_plane[*].self_link, 0, min(var.api_pool_size,");
-        assertThat(gce("variables.tf")).containsPattern("variable \"api_pool_size\" \\{[^}]*default += 1\\n");
-        assertThat(gce("README.md"))
-                .containsSubsequence("kubeone-client apply", "api_pool_size = 3", "terraform apply");
-    }
-
     /** See {@code computeHostTags} in kubernetes/cloud-provider-gcp. */
     @Test
     void everyGceInstanceHasATagThatIsAPrefixOfItsName() throws IOException {

@@ -29,6 +29,7 @@
     <module>activities</module>
     <module>simulation</module>
     <module>worker</module>
+    <module>client</module>
     <module>client-cli</module>
     <module>lab</module>
     <module>distribution</module>
@@ -212,6 +213,11 @@
       <dependency>
         <groupId>dev.kubeone</groupId>
         <artifactId>worker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kubeone</groupId>
+        <artifactId>client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

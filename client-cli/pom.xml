@@ -12,23 +12,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.kubeone</groupId>
-      <artifactId>model</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.kubeone</groupId>
-      <artifactId>manifests</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.kubeone</groupId>
-      <artifactId>workflows</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.kubeone</groupId>
-      <artifactId>sealing</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
+      <artifactId>client</artifactId>
     </dependency>
     <dependency>
       <groupId>land.oras</groupId>

@@ -14,7 +14,7 @@
     <checkout.target>${maven.multiModuleProjectDirectory}/target</checkout.target>
     <!-- A rebuilt jar must never be mistaken for the one a class data archive was made from. -->
     <build.moment>${maven.build.timestamp}</build.moment>
-    <client.only>client-cli,picocli</client.only>
+    <client.only>client,client-cli,picocli</client.only>
   </properties>
 
   <!--

@@ -7,7 +7,7 @@
     <version>0.1.0</version>
   </parent>
   <artifactId>manifests</artifactId>
-  <description>Reads, migrates, validates and writes manifests, and checks the templates of addons</description>
+  <description>Reads, migrates, validates and writes manifests, and packs their addons and credentials</description>
 
   <dependencies>
     <dependency>
@@ -17,6 +17,10 @@
     <dependency>
       <groupId>dev.kubeone</groupId>
       <artifactId>catalog</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -35,6 +39,11 @@
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.kubeone</groupId>
+      <artifactId>sealing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -10,7 +10,7 @@ set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
 
-go_mod=$lab/../client-cli/src/main/resources/dev/kubeone/client/local/go.mod
+go_mod=$lab/../client/src/main/resources/dev/kubeone/client/local/go.mod
 work=""
 
 version_of() { # MODULE

@@ -5,6 +5,7 @@ import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.compat.MessageStreams;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.local.ServerDiscovery;
+import dev.kubeone.client.output.Logging;
 import java.nio.file.Path;
 
 /** Entry point of {@code kubeone-client} and {@code kubeone}. The launcher sets its name as a system property. */
@@ -15,10 +16,15 @@ public final class Main {
         var dialect = Dialect.KUBEONE.executable().equals(System.getProperty("kubeone.launcher"))
                 ? Dialect.KUBEONE
                 : Dialect.CLIENT;
-        var around = MessageStreams.formatted(ConsoleContext.ofProcess(), arguments);
+        var console = MessageStreams.formatted(ConsoleContext.ofProcess(), arguments);
         if (dialect == Dialect.KUBEONE) {
-            around = MessageStreams.locatingClient(around, Path.of(System.getProperty("kubeone.home", "")), arguments);
+            console =
+                    MessageStreams.locatingClient(console, Path.of(System.getProperty("kubeone.home", "")), arguments);
         }
-        System.exit(Program.run(dialect, arguments, around, new ServerDiscovery(around)));
+        var servers = new ServerDiscovery(console);
+        System.exit(Program.run(dialect, arguments, console, (flags, purpose) -> {
+            Logging.quiet();
+            return servers.open(flags, purpose);
+        }));
     }
 }

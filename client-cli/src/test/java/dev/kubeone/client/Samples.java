@@ -2,6 +2,7 @@ package dev.kubeone.client;
 
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.plan.BatchPolicy;
 import dev.kubeone.model.plan.BatchStages;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Difference;
@@ -12,7 +13,6 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.PlannedStepBuilder;
-import dev.kubeone.model.plan.Rollout;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.model.plan.StepPolicy;
@@ -170,7 +170,7 @@ public final class Samples {
     }
 
     private static Plan upgrade(List<String> workers) {
-        var rollout = new Rollout(List.of(new Rollout.Group("", "1", workers)), false, 1);
+        var rollout = new BatchPolicy(List.of(new BatchPolicy.Group("", "1", workers)), false, 1);
         var gate = PlannedStepBuilder.builder()
                 .id("cluster/CheckWorkloads/batch")
                 .name("CheckWorkloads")

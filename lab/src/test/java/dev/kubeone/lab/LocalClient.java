@@ -15,6 +15,12 @@ record LocalClient(Path directory) implements AutoCloseable {
         return Program.run(environment(), command(arguments).toArray(String[]::new));
     }
 
+    /** Runs a command line with the same environment, and with {@code KUBEONE_HOME}. */
+    Program.Ended shell(String line) {
+        var home = "KUBEONE_HOME=" + Checkout.ROOT.resolve("target/kubeone");
+        return Program.run(environment(), "env", "-C", directory.toString(), home, "bash", "-c", line);
+    }
+
     Program start(String... arguments) {
         return Program.start(environment(), command(arguments));
     }

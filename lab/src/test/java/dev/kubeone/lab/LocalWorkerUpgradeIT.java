@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @NeedsLab
 @ResourceLock(LabHosts.USUAL)
 class LocalWorkerUpgradeIT {
-    private static final String MANIFEST = """
+    static final String MANIFEST = """
             apiVersion: kubeone.k8c.io/v1beta2
             kind: KubeOneCluster
             name: prod

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class PortableQuickstartIT {
     static final List<String> SCRIPTS =
             List.of("quickstart", "lab/lib/settings.sh", "lab/lib/quickstart-tools.sh", "lab/lib/temporal.sh");
-    private static final String GO_MOD = "client-cli/src/main/resources/dev/kubeone/client/local/go.mod";
+    private static final String GO_MOD = "client/src/main/resources/dev/kubeone/client/local/go.mod";
     private static final List<String> TOOLS = List.of(
             "awk", "bash", "cat", "chmod", "curl", "cut", "dirname", "gzip", "mktemp", "perl", "shasum", "sleep",
             "tail", "tar", "tee");

@@ -22,7 +22,16 @@ import org.junit.jupiter.api.Test;
 class OsFamilyNamesTest {
     private static final Path CHECKOUT = Path.of("..");
     private static final List<String> MODULES = List.of(
-            "catalog", "model", "manifests", "hosts", "workflows", "steps", "activities", "worker", "client-cli");
+            "catalog",
+            "model",
+            "manifests",
+            "hosts",
+            "workflows",
+            "steps",
+            "activities",
+            "worker",
+            "client",
+            "client-cli");
     /** Family-specific binaries and directories, in addition to the package managers in the catalog. */
     private static final List<String> TOOLS =
             List.of("dpkg", "rpm", "yum", "zypper", "versionlock", "update-ca-certificates", "update-ca-trust");

@@ -19,6 +19,7 @@ import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.messages.StepInput;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.messages.WorkerFacts;
+import dev.kubeone.model.plan.BatchPolicy;
 import dev.kubeone.model.plan.BatchStages;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Finding;
@@ -28,7 +29,6 @@ import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.Rollout;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.workflows.contract.FailureCodec;
@@ -59,7 +59,7 @@ import java.util.stream.Stream;
 public final class FakeWorld implements ObservationActivities {
     private final List<Stage> wanted = new CopyOnWriteArrayList<>();
     private final Map<String, Failure> quarantined = new ConcurrentHashMap<>();
-    private volatile Rollout rollout = Rollout.NONE;
+    private volatile BatchPolicy rollout = BatchPolicy.NONE;
     private final List<Blocker> blockers = new CopyOnWriteArrayList<>();
     private final Set<String> done = ConcurrentHashMap.newKeySet();
     private final Map<String, Deque<FailureKind>> failures = new ConcurrentHashMap<>();
@@ -127,7 +127,7 @@ public final class FakeWorld implements ObservationActivities {
     }
 
     /** Adds batches of workers, each followed by the gate "cluster/Gate-n". */
-    public FakeWorld wantsBatches(Rollout how, Lane... lanes) {
+    public FakeWorld wantsBatches(BatchPolicy how, Lane... lanes) {
         rollout = how;
         var gate = Example.step("cluster", "Gate", new StepPolicy(60, 1, false, false));
         wanted.addAll(new BatchStages(how).of("Upgrade workers", List.of(lanes), gate));

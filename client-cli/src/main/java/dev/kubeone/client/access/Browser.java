@@ -9,30 +9,30 @@ public final class Browser {
     private Browser() {}
 
     /** Does nothing without a terminal or a desktop. A failure is only a warning, because the URL is also printed. */
-    public static void open(String url, ConsoleContext around) {
-        opener(around).ifPresent(program -> {
+    public static void open(String url, ConsoleContext console) {
+        opener(console).ifPresent(program -> {
             try {
                 new ProcessBuilder(program, url)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start();
             } catch (IOException cause) {
-                around.err().println("warning: could not open a browser: " + cause.getMessage());
+                console.err().println("warning: could not open a browser: " + cause.getMessage());
             }
         });
     }
 
-    private static Optional<String> opener(ConsoleContext around) {
-        if (!around.outputIsTerminal()) {
+    private static Optional<String> opener(ConsoleContext console) {
+        if (!console.outputIsTerminal()) {
             return Optional.empty();
         }
-        if (!around.environment("BROWSER").isEmpty()) {
-            return Optional.of(around.environment("BROWSER"));
+        if (!console.environment("BROWSER").isEmpty()) {
+            return Optional.of(console.environment("BROWSER"));
         }
         if (System.getProperty("os.name", "").startsWith("Mac")) {
             return Optional.of("open");
         }
-        var desktop = around.environment("DISPLAY") + around.environment("WAYLAND_DISPLAY");
+        var desktop = console.environment("DISPLAY") + console.environment("WAYLAND_DISPLAY");
         return desktop.isEmpty() ? Optional.empty() : Optional.of("xdg-open");
     }
 }

@@ -28,13 +28,13 @@ public final class ConnectProxy implements HttpListener.Handler, AutoCloseable {
     private static final int OPEN_SECONDS = 10;
 
     private final List<HostConfig> controlPlanes;
-    private final ConsoleContext around;
+    private final ConsoleContext console;
     private final boolean acceptNewHostKeys;
     private @Nullable SshMaster master;
 
-    public ConnectProxy(List<HostConfig> controlPlanes, ConsoleContext around, boolean acceptNewHostKeys) {
+    public ConnectProxy(List<HostConfig> controlPlanes, ConsoleContext console, boolean acceptNewHostKeys) {
         this.controlPlanes = List.copyOf(controlPlanes);
-        this.around = around;
+        this.console = console;
         this.acceptNewHostKeys = acceptNewHostKeys;
     }
 
@@ -55,9 +55,9 @@ public final class ConnectProxy implements HttpListener.Handler, AutoCloseable {
         var failures = new ArrayList<OperatorException>();
         for (var host : controlPlanes) {
             try {
-                var opened = SshMaster.open(host, around, acceptNewHostKeys);
-                failures.forEach(failure -> around.err().println("warning: " + failure.getMessage()));
-                around.err().println("Connected to " + opened.host());
+                var opened = SshMaster.open(host, console, acceptNewHostKeys);
+                failures.forEach(failure -> console.err().println("warning: " + failure.getMessage()));
+                console.err().println("Connected to " + opened.host());
                 master = opened;
                 return opened;
             } catch (OperatorException e) {
@@ -106,7 +106,7 @@ public final class ConnectProxy implements HttpListener.Handler, AutoCloseable {
     }
 
     private void refuse(Socket client, String why) throws IOException {
-        around.err().println("warning: " + why);
+        console.err().println("warning: " + why);
         HttpListener.respond(client, "503 Service Unavailable", why);
     }
 

@@ -40,15 +40,15 @@ final class SshConfig {
             """;
 
     private final Path directory;
-    private final ConsoleContext around;
+    private final ConsoleContext console;
     private final boolean acceptNewHostKeys;
 
     private record Login(String host, int port, String user, String key, String certificate, String pinnedKey) {}
 
     /** @param directory an empty directory that only the user can access */
-    SshConfig(Path directory, ConsoleContext around, boolean acceptNewHostKeys) {
+    SshConfig(Path directory, ConsoleContext console, boolean acceptNewHostKeys) {
         this.directory = directory;
-        this.around = around;
+        this.console = console;
         this.acceptNewHostKeys = acceptNewHostKeys;
     }
 
@@ -82,7 +82,7 @@ final class SshConfig {
 
     private List<String> block(String alias, Login login, HostConfig host) throws IOException {
         var agent = host.sshAgentSocket().startsWith("env:")
-                ? around.environment(host.sshAgentSocket().substring("env:".length()))
+                ? console.environment(host.sshAgentSocket().substring("env:".length()))
                 : host.sshAgentSocket();
         var lines = new ArrayList<>(List.of(
                 "Host " + alias,
@@ -109,10 +109,10 @@ final class SshConfig {
 
     /** The file that a worker on this machine uses. */
     private Path knownHosts() throws IOException {
-        var named = around.environment("KUBEONE_KNOWN_HOSTS");
+        var named = console.environment("KUBEONE_KNOWN_HOSTS");
         var file = named.isEmpty()
                 ? Path.of(System.getProperty("user.home"), ".ssh", "known_hosts")
-                : around.directory().resolve(named);
+                : console.directory().resolve(named);
         if (acceptNewHostKeys && file.getParent() != null && Files.notExists(file.getParent())) {
             Files.createDirectories(
                     file.getParent(),
@@ -124,7 +124,7 @@ final class SshConfig {
     private String linked(String name, String file) throws IOException {
         return "\""
                 + Files.createSymbolicLink(
-                        directory.resolve(name), around.directory().resolve(file)) + "\"";
+                        directory.resolve(name), console.directory().resolve(file)) + "\"";
     }
 
     /** Returns the type and the encoded key. The manifest may omit the type, with which the encoded key starts. */

@@ -34,10 +34,10 @@ final class SshMaster implements AutoCloseable {
     }
 
     /** @throws OperatorException if ssh is not installed or cannot log in */
-    static SshMaster open(HostConfig host, ConsoleContext around, boolean acceptNewHostKeys) throws IOException {
+    static SshMaster open(HostConfig host, ConsoleContext console, boolean acceptNewHostKeys) throws IOException {
         var directory = Files.createTempDirectory("kubeone-ssh-");
         try {
-            var config = new SshConfig(directory, around, acceptNewHostKeys).write(host);
+            var config = new SshConfig(directory, console, acceptNewHostKeys).write(host);
             // The remote command exits when this process does, even if it is killed, and takes ssh with it.
             var builder = new ProcessBuilder(
                             "ssh",
@@ -50,7 +50,7 @@ final class SshMaster implements AutoCloseable {
                             SshConfig.TARGET,
                             "echo " + READY + " && exec cat")
                     .redirectError(directory.resolve("log").toFile());
-            supplyPassphrase(host, around, directory, builder.environment());
+            supplyPassphrase(host, console, directory, builder.environment());
             var master = new SshMaster(directory, host.displayName(), started(builder));
             master.awaitLogin();
             return master;
@@ -122,7 +122,7 @@ final class SshMaster implements AutoCloseable {
 
     /** ssh accepts a passphrase only from a terminal or from a helper program. */
     private static void supplyPassphrase(
-            HostConfig host, ConsoleContext around, Path directory, Map<String, String> environment)
+            HostConfig host, ConsoleContext console, Path directory, Map<String, String> environment)
             throws IOException {
         if (host.sshPrivateKeyPassphrase().isBlank()) {
             return;
@@ -130,19 +130,20 @@ final class SshMaster implements AutoCloseable {
         var helper =
                 Files.writeString(directory.resolve("askpass"), "#!/bin/sh\nprintf '%s\\n' \"$" + PASSPHRASE + "\"\n");
         Files.setPosixFilePermissions(helper, PosixFilePermissions.fromString("rwx------"));
-        environment.put(PASSPHRASE, passphrase(host, around));
+        environment.put(PASSPHRASE, passphrase(host, console));
         environment.put("SSH_ASKPASS", helper.toString());
         environment.put("SSH_ASKPASS_REQUIRE", "force");
     }
 
-    private static String passphrase(HostConfig host, ConsoleContext around) throws IOException {
+    private static String passphrase(HostConfig host, ConsoleContext console) throws IOException {
         var reference = host.sshPrivateKeyPassphrase();
         var name = reference.substring(reference.indexOf(':') + 1);
-        if (reference.startsWith("env:") && around.environment().containsKey(name)) {
-            return around.environment(name);
+        if (reference.startsWith("env:") && console.environment().containsKey(name)) {
+            return console.environment(name);
         }
-        if (reference.startsWith("file:") && Files.isReadable(around.directory().resolve(name))) {
-            return Files.readString(around.directory().resolve(name)).stripTrailing();
+        if (reference.startsWith("file:")
+                && Files.isReadable(console.directory().resolve(name))) {
+            return Files.readString(console.directory().resolve(name)).stripTrailing();
         }
         throw new OperatorException(
                 FailureKind.CREDENTIALS,

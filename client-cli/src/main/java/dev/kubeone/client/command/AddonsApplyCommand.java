@@ -3,9 +3,9 @@ package dev.kubeone.client.command;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
-import dev.kubeone.client.manifest.ListedAddon;
-import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.manifests.loading.ListedAddon;
+import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -46,8 +46,8 @@ final class AddonsApplyCommand extends StartRunCommand {
     }
 
     @Override
-    ManifestFile load(ManifestOption option, ConsoleContext around) {
-        var file = super.load(option, around);
+    ManifestFile load(ManifestOption option, ConsoleContext console) {
+        var file = super.load(option, console);
         subjects = names.stream()
                 .flatMap(name -> subjects(file, name).stream())
                 .distinct()

@@ -1,7 +1,7 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.manifest.ListedAddon;
 import dev.kubeone.client.text.Table;
+import dev.kubeone.manifests.loading.ListedAddon;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,8 +35,8 @@ final class AddonsCommand implements Runnable {
             },
             footer = {"", "Example:", "  kubeone-client addons list -m kubeone.yaml"})
     int list(@Mixin ManifestOption manifest, @Mixin OutputOption output) {
-        var file = manifest.read(root.around());
-        file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
+        var file = manifest.read(root.console());
+        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
         var addons = ListedAddon.of(file);
         var table = new Table("NAME", "STATE", "VERSION", "SOURCE", "WHY");
         addons.forEach(each -> table.row(each.name(), each.state(), each.version(), each.source(), each.why()));

@@ -81,7 +81,7 @@ final class ApplyCommand extends ConvergeCommand {
                     RotationGoal.DROP,
                     false,
                     false,
-                    root().around().clock().millis()));
+                    root().console().clock().millis()));
         }
         var adoptKubeOne = root().dialect() == Dialect.KUBEONE;
         return adopt

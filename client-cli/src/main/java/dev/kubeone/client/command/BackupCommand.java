@@ -66,7 +66,7 @@ final class BackupCommand implements Runnable {
         var given = recipients.checked();
         return target.withManifest(root, cluster, hostKeys, (manifest, server) -> {
             var dialogue = new BackupDialogue(output.screen(root), server);
-            dialogue.ensureRecipients(manifest.name(), given, key.key(root.around()));
+            dialogue.ensureRecipients(manifest.name(), given, key.key(root.console()));
             return dialogue.create(manifest, verify);
         });
     }
@@ -146,9 +146,9 @@ final class BackupCommand implements Runnable {
                     boolean manifest,
             @Mixin BackupKeyOption key,
             @Mixin OutputOption output) {
-        var archive = key.archive(file, root.around());
+        var archive = key.archive(file, root.console());
         if (manifest) {
-            root.around().out().print(archive.manifest());
+            root.console().out().print(archive.manifest());
         } else {
             var backup = archive.check();
             var lines = new ArrayList<>(BackupText.details(backup));
@@ -176,10 +176,10 @@ final class BackupCommand implements Runnable {
                     @Nullable
                     String site,
             @Mixin OutputOption output) {
-        var archive = key.archive(file, root.around());
+        var archive = key.archive(file, root.console());
         // Reports a wrong key before a local server is started.
         var cluster = archive.backup().cluster();
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+        try (var server = root.connect(Purpose.WORK)) {
             var workers = server.at(site == null ? new Runs(server).siteOf(cluster) : site);
             return new BackupDialogue(output.screen(root), workers).importFile(archive);
         }

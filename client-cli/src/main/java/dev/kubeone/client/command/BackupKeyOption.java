@@ -16,11 +16,11 @@ final class BackupKeyOption {
                     + "~/.config/kubeone/backup.key.")
     private String file;
 
-    BackupKeyFile key(ConsoleContext around) {
-        return BackupKeyFile.of(around, file);
+    BackupKeyFile key(ConsoleContext console) {
+        return BackupKeyFile.of(console, file);
     }
 
-    ArchiveFile archive(String archive, ConsoleContext around) {
-        return new ArchiveFile(around.directory().resolve(archive), key(around));
+    ArchiveFile archive(String archive, ConsoleContext console) {
+        return new ArchiveFile(console.directory().resolve(archive), key(console));
     }
 }

@@ -3,11 +3,17 @@ package dev.kubeone.client.command;
 import static dev.kubeone.client.command.BackupCommand.CLUSTER;
 
 import dev.kubeone.client.dialogue.BackupDialogue;
-import dev.kubeone.client.dialogue.BackupScheduleDialogue;
+import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.run.BackupScheduleView;
+import dev.kubeone.client.run.BackupSchedules;
+import dev.kubeone.client.text.Durations;
+import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.model.backup.ScheduledBackup;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import java.util.function.ToIntBiFunction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -76,9 +82,12 @@ final class BackupScheduleCommand implements Runnable {
         var root = parent.root();
         return target.withManifest(root, cluster, hostKeys, (manifest, server) -> {
             var screen = output.screen(root);
-            new BackupDialogue(screen, server).ensureRecipients(manifest.name(), given, key.key(root.around()));
-            return new BackupScheduleDialogue(screen, server)
-                    .create(new ScheduledBackup(manifest, keep, seconds, !unverified), when);
+            new BackupDialogue(screen, server).ensureRecipients(manifest.name(), given, key.key(root.console()));
+            var view = new BackupSchedules(server).set(new ScheduledBackup(manifest, keep, seconds, !unverified), when);
+            if (server.local()) {
+                root.console().err().println("warning: backups are taken only while the local server and worker run");
+            }
+            return show(screen, view);
         });
     }
 
@@ -91,7 +100,10 @@ final class BackupScheduleCommand implements Runnable {
                     String cluster,
             @Mixin BackupTarget target,
             @Mixin OutputOption output) {
-        return with(cluster, target, output, BackupScheduleDialogue::describe);
+        return target.withName(
+                parent.root(),
+                cluster,
+                (name, server) -> show(output.screen(parent.root()), new BackupSchedules(server).describe(name)));
     }
 
     @Command(
@@ -103,7 +115,12 @@ final class BackupScheduleCommand implements Runnable {
                     String cluster,
             @Mixin BackupTarget target,
             @Mixin OutputOption output) {
-        return with(cluster, target, output, BackupScheduleDialogue::trigger);
+        return target.withName(parent.root(), cluster, (name, server) -> {
+            new BackupSchedules(server).with(name, schedule -> schedule.trigger());
+            output.screen(parent.root())
+                    .say("Schedule triggered. To see the result: kubeone-client backup schedule describe " + name);
+            return 0;
+        });
     }
 
     @Command(
@@ -115,18 +132,27 @@ final class BackupScheduleCommand implements Runnable {
                     String cluster,
             @Mixin BackupTarget target,
             @Mixin OutputOption output) {
-        return with(cluster, target, output, BackupScheduleDialogue::delete);
+        return target.withName(parent.root(), cluster, (name, server) -> {
+            new BackupSchedules(server).with(name, schedule -> schedule.delete());
+            output.screen(parent.root()).say("Deleted the backup schedule of " + name + ". Its backups are kept.");
+            return 0;
+        });
     }
 
-    private int with(
-            String cluster,
-            BackupTarget target,
-            OutputOption output,
-            ToIntBiFunction<BackupScheduleDialogue, String> action) {
-        var root = parent.root();
-        return target.withName(
-                root,
-                cluster,
-                (name, server) -> action.applyAsInt(new BackupScheduleDialogue(output.screen(root), server), name));
+    private static int show(Screen screen, BackupScheduleView view) {
+        var lines = new ArrayList<>(List.of(
+                view.cluster() + ": backup " + view.rhythm() + (view.verify() ? ", verified" : ", not verified")
+                        + (view.paused() ? ", " + screen.ink().attention("paused") : ""),
+                "  keeps the newest " + view.keep()
+                        + (view.keepForSeconds() == 0
+                                ? ""
+                                : ", and all younger than " + Durations.whole(view.keepForSeconds() * 1000)),
+                "  last " + UtcTime.text(view.lastAtMs()) + ", next " + UtcTime.text(view.nextAtMs())));
+        if (!view.lastOutcome().isEmpty()) {
+            lines.add("  last outcome: " + view.lastOutcome().toLowerCase(Locale.ROOT)
+                    + (view.lastMessage().isEmpty() ? "" : ": " + view.lastMessage()));
+        }
+        screen.answer(view, lines);
+        return 0;
     }
 }

@@ -2,6 +2,7 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.client.run.Kubeconfigs;
 import dev.kubeone.client.run.Runs;
+import dev.kubeone.client.run.WorkerKeys;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -25,8 +26,8 @@ final class BackupTarget {
     /** @param named the positional cluster name, or "" */
     int withName(RootCommand root, String named, ToIntBiFunction<String, Server> action) {
         var given = name(named);
-        var read = given.isEmpty() ? manifest.read(root.around()).manifest() : null;
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+        var read = given.isEmpty() ? manifest.read(root.console()).manifest() : null;
+        try (var server = root.connect(Purpose.WORK)) {
             return read == null
                     ? action.applyAsInt(given, server.at(new Runs(server).siteOf(given)))
                     : action.applyAsInt(read.name(), server.at(read.site()));
@@ -37,12 +38,12 @@ final class BackupTarget {
     int withManifest(
             RootCommand root, String named, HostKeysOption hostKeys, ToIntBiFunction<KubeOneCluster, Server> action) {
         var name = name(named);
-        var loaded = name.isEmpty() ? manifest.read(root.around()) : null;
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+        var loaded = name.isEmpty() ? manifest.read(root.console()) : null;
+        try (var server = root.connect(Purpose.WORK)) {
             var found = loaded == null
                     ? new Kubeconfigs(server).manifestOf(name)
-                    : ManifestOption.sealed(loaded, "", server, root.around()).manifest();
-            hostKeys.confirm(found, server, root.around());
+                    : WorkerKeys.sealed(loaded, "", server, root.console()).manifest();
+            hostKeys.confirm(found, server, root.console());
             return action.applyAsInt(found, server.at(found.site()));
         }
     }

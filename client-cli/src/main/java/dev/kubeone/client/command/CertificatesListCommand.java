@@ -1,6 +1,17 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.CertificatesDialogue;
+import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.run.WorkerRequest;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.client.text.Table;
+import dev.kubeone.client.text.UtcTime;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.pki.CertificateList;
+import dev.kubeone.model.pki.CertificatesRequest;
+import dev.kubeone.workflows.trust.WorkflowTypes;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +33,41 @@ final class CertificatesListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return options.run(
-                certificates.root(), (screen, server, sent) -> new CertificatesDialogue(screen, server).list(sent));
+        return options.run(certificates.root(), CertificatesListCommand::list);
+    }
+
+    private static int list(Screen screen, Server server, KubeOneCluster manifest) {
+        var list = WorkerRequest.start(
+                        server,
+                        WorkflowTypes.CERTIFICATES,
+                        "list the certificates",
+                        manifest.name(),
+                        new CertificatesRequest(manifest))
+                .result(CertificateList.class);
+        var table = new Table("HOST", "FILE", "EXPIRES", "LEFT", "SUBJECT", "ISSUER", "NAMES");
+        for (var entry : list.certificates()) {
+            var left = Duration.ofMillis(entry.expiresAtMs() - screen.nowMs());
+            table.row(
+                    entry.host(),
+                    printable(entry.file()),
+                    UtcTime.text(entry.expiresAtMs()),
+                    left.isNegative() ? "expired" : left.toDays() + "d",
+                    printable(entry.subject())
+                            + (entry.ca() ? " (CA " + entry.sha256().substring(0, 8) + ")" : ""),
+                    printable(entry.issuer()),
+                    printable(String.join(",", entry.names())));
+        }
+        screen.answer(list, table.isEmpty() ? List.of("No certificates found.") : table.lines());
+        list.unchecked()
+                .forEach(unchecked -> screen.console()
+                        .err()
+                        .println(
+                                "warning: could not check " + unchecked.host() + ": " + printable(unchecked.reason())));
+        return list.unchecked().isEmpty() ? 0 : FailureKind.HOST_UNREACHABLE.exitCode();
+    }
+
+    /** A certificate's names could contain terminal control codes. */
+    private static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", "?");
     }
 }

@@ -18,7 +18,7 @@ final class ClusterFilesOption {
     private String backup;
 
     ClusterFiles files(RootCommand root, String manifest, String cluster) {
-        var directory = root.around().directory();
+        var directory = root.console().directory();
         var named = Optional.of(backup).filter(file -> !file.isEmpty()).map(directory::resolve);
         if (root.dialect() == Dialect.CLIENT) {
             return new ClusterFiles(Optional.empty(), named);

@@ -1,12 +1,12 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.client.manifest.CredentialCheck;
-import dev.kubeone.client.manifest.ManifestFile;
-import dev.kubeone.client.manifest.ManifestSource;
 import dev.kubeone.client.run.WorkerKeys;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.terraform.TerraformSource;
+import dev.kubeone.manifests.loading.CredentialCheck;
+import dev.kubeone.manifests.loading.ManifestFile;
+import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -48,19 +48,22 @@ final class ClusterOption {
     }
 
     /** Returns the manifest to send. As in a run, a local worker gets the caller's variables, such as a passphrase. */
-    static KubeOneCluster forWorker(ManifestFile loaded, Server server, ConsoleContext around) {
+    static KubeOneCluster forWorker(ManifestFile loaded, Server server, ConsoleContext console) {
         return (server.local()
                         ? loaded.sealed(
-                                around.environment(),
-                                () -> WorkerKeys.ask(server.at(loaded.manifest().site())))
+                                console.environment(),
+                                () -> WorkerKeys.sealer(
+                                        WorkerKeys.ask(
+                                                server.at(loaded.manifest().site())),
+                                        loaded.manifest().name()))
                         : loaded)
                 .manifest();
     }
 
-    ManifestFile read(ConsoleContext around) {
-        return ManifestSource.of(Objects.requireNonNullElse(file, DEFAULT), around.directory())
-                .over(TerraformSource.read(terraform, around))
-                .with(CredentialCheck.read(credentials, around.directory()))
+    ManifestFile read(ConsoleContext console) {
+        return ManifestSource.of(Objects.requireNonNullElse(file, DEFAULT), console.directory())
+                .over(TerraformSource.read(terraform, console))
+                .with(CredentialCheck.read(credentials, console.directory()))
                 .load();
     }
 

@@ -35,7 +35,7 @@ final class CompletionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        root.around().out().println(script());
+        root.console().out().println(script());
         return 0;
     }
 

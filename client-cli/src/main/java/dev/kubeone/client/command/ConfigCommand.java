@@ -29,7 +29,7 @@ final class ConfigCommand implements Runnable {
 
     @Override
     public void run() {
-        spec.commandLine().usage(root.around().err());
+        spec.commandLine().usage(root.console().err());
         throw new ParameterException(
                 spec.commandLine(),
                 "missing subcommand: expected one of "

@@ -1,10 +1,20 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.DiffDialogue;
-import dev.kubeone.client.manifest.CredentialCheck;
-import dev.kubeone.client.manifest.ManifestSource;
+import dev.kubeone.client.dialogue.ExitCodes;
+import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.client.terraform.TerraformSource;
+import dev.kubeone.manifests.comparing.Effect;
+import dev.kubeone.manifests.comparing.ManifestDifference;
+import dev.kubeone.manifests.comparing.ManifestDifferences;
+import dev.kubeone.manifests.loading.CredentialCheck;
+import dev.kubeone.manifests.loading.ManifestSource;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.plan.Count;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,18 +64,50 @@ final class ConfigDiffCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var root = config.root();
-        var directory = root.around().directory();
-        var outputs = TerraformSource.read(terraform, root.around());
+        var directory = root.console().directory();
+        var outputs = TerraformSource.read(terraform, root.console());
         var values = CredentialCheck.read(credentials, directory);
-        return new DiffDialogue(output.screen(root))
-                .run(
-                        ManifestSource.of(before, directory)
-                                .over(outputs)
-                                .with(values)
-                                .load(),
-                        ManifestSource.of(after, directory)
-                                .over(outputs)
-                                .with(values)
-                                .load());
+        Function<String, KubeOneCluster> load = file -> ManifestSource.of(file, directory)
+                .over(outputs)
+                .with(values)
+                .load()
+                .manifest();
+        var screen = output.screen(root);
+        var differences = ManifestDifferences.between(load.apply(before), load.apply(after));
+        var possible = differences.stream().noneMatch(difference -> difference.effect() == Effect.IMPOSSIBLE);
+        screen.answer(new DifferencesDocument(possible, differences), lines(differences, screen.ink()));
+        if (differences.isEmpty()) {
+            return 0;
+        }
+        return possible ? ExitCodes.DIFFERENT : FailureKind.REFUSED_BY_GUARD.exitCode();
+    }
+
+    /** The JSON and YAML form of the differences. */
+    record DifferencesDocument(boolean possible, List<ManifestDifference> differences) {
+        DifferencesDocument {
+            differences = List.copyOf(differences);
+        }
+    }
+
+    private static List<String> lines(List<ManifestDifference> differences, Colors ink) {
+        var lines = new ArrayList<String>();
+        for (Effect effect : Effect.values()) {
+            var some = differences.stream()
+                    .filter(difference -> difference.effect() == effect)
+                    .toList();
+            if (!some.isEmpty()) {
+                var title = effect.title() + ":";
+                lines.add(effect == Effect.IMPOSSIBLE ? ink.bad(title) : ink.strong(title));
+                some.forEach(difference -> lines.addAll(lines(difference)));
+            }
+        }
+        lines.add(differences.isEmpty() ? "No differences." : Count.of(differences.size(), "difference") + ".");
+        return lines;
+    }
+
+    private static List<String> lines(ManifestDifference difference) {
+        return List.of(
+                "  " + difference.path() + ": " + difference.before() + " → " + difference.after(),
+                "      " + difference.meaning());
     }
 }

@@ -1,6 +1,7 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.DumpDialogue;
+import dev.kubeone.client.output.OutputFormat;
+import dev.kubeone.manifests.writing.ManifestWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,6 +28,13 @@ final class ConfigDumpCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var root = config.root();
-        return new DumpDialogue(output.screen(root)).run(manifest.read(root.around()));
+        var file = manifest.read(root.console());
+        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
+        var text = output.screen(root).format() == OutputFormat.json
+                ? ManifestWriter.json(file.manifest())
+                : ManifestWriter.yaml(file.manifest());
+        root.console().out().print(text);
+        root.console().out().flush();
+        return 0;
     }
 }

@@ -3,10 +3,10 @@ package dev.kubeone.client.command;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.compat.KubeOneImages;
-import dev.kubeone.client.dialogue.ImagesDialogue;
-import dev.kubeone.client.manifest.ManifestImages;
 import dev.kubeone.manifests.images.ClusterImage;
+import dev.kubeone.manifests.images.ClusterImage.Part;
 import dev.kubeone.manifests.images.ClusterImages;
+import dev.kubeone.manifests.loading.ManifestImages;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
@@ -59,38 +59,50 @@ final class ConfigImagesCommand implements Runnable {
                             description =
                                     "Image filter: none (all images), base (Kubernetes and the sandbox image), or optional "
                                             + "(enabled components and addons). Default: ${DEFAULT-VALUE}.")
-                    ImagesDialogue.Filter filter,
+                    Filter filter,
             @Option(
                             names = {"-a", "--all"},
                             description = "List the images of all components and supported versions.")
                     boolean all,
             @Mixin ProviderOption providers,
             @Mixin OutputOption output) {
+        var wanted = providers.keeps();
+        var listed = images(manifest, version, all).stream()
+                .filter(image -> filter.takes(image.part()) && wanted.test(image.image()))
+                .toList();
+        output.screen(config.root())
+                .answer(listed, listed.stream().map(ClusterImage::image).toList());
+        return 0;
+    }
+
+    private List<ClusterImage> images(ManifestOption manifest, String version, boolean all) {
         var root = config.root();
-        var dialogue = new ImagesDialogue(output.screen(root), providers.keeps());
         var list = Objects.requireNonNull(spec.subcommands().get("list"), "this command has the subcommand list");
         var named = list.getParseResult().hasMatchedOption("-m")
                 || list.getParseResult().hasMatchedOption("-t");
         var standard = KubernetesReleases.bundled().defaultVersion();
         if (all) {
-            return dialogue.run(ofAllVersions(), standard, filter, List.of());
+            ClusterImages.unknownTagsWarning(standard).ifPresent(this::warn);
+            return ofAllVersions();
         }
         // Without a manifest, KubeOne lists the images of its default version.
         var absent = root.dialect() == Dialect.KUBEONE
                 && !named
-                && !Files.exists(root.around().directory().resolve(manifest.file()));
+                && !Files.exists(root.console().directory().resolve(manifest.file()));
         if (version.isEmpty() && !absent) {
-            var file = HostlessManifest.read(manifest, root.around());
+            var file = HostlessManifest.read(manifest, root.console());
             var wanted = file.manifest().versions().kubernetes();
-            return dialogue.run(
-                    classified(ManifestImages.of(file), wanted), wanted, filter, HostlessManifest.warnings(file));
+            HostlessManifest.warnings(file).forEach(this::warn);
+            ClusterImages.unknownTagsWarning(wanted).ifPresent(this::warn);
+            return classified(ManifestImages.of(file), wanted);
         }
         if (named) {
             throw new ParameterException(list, "--kubernetes-version cannot be combined with --manifest or --tfjson");
         }
         var wanted = version.isEmpty() ? standard : KubeOneImages.version(version);
         try {
-            return dialogue.run(classified(ClusterImages.ofVersion(wanted), wanted), wanted, filter, List.of());
+            ClusterImages.unknownTagsWarning(wanted).ifPresent(this::warn);
+            return classified(ClusterImages.ofVersion(wanted), wanted);
         } catch (IllegalArgumentException unknown) {
             throw new ParameterException(list, "--kubernetes-version: " + unknown.getMessage(), unknown);
         }
@@ -109,5 +121,21 @@ final class ConfigImagesCommand implements Runnable {
                         ? new ClusterImage(each.image(), ClusterImage.Part.base)
                         : each)
                 .toList();
+    }
+
+    private void warn(String warning) {
+        config.root().console().err().println("warning: " + warning);
+    }
+
+    /** Selects the images to list. */
+    enum Filter {
+        none,
+        base,
+        optional;
+
+        /** Returns whether images of this part are included. */
+        boolean takes(Part part) {
+            return this == none || name().equals(part.name());
+        }
     }
 }

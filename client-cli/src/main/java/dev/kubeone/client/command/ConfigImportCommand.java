@@ -1,11 +1,14 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.ImportDialogue;
-import dev.kubeone.client.manifest.CredentialCheck;
-import dev.kubeone.client.manifest.ImportedManifest;
-import dev.kubeone.client.manifest.ManifestSource;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kubeone.client.run.ImportRequests;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.terraform.TerraformSource;
+import dev.kubeone.manifests.loading.CredentialCheck;
+import dev.kubeone.manifests.loading.ImportedManifest;
+import dev.kubeone.manifests.loading.ManifestRefusedException;
+import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -130,10 +133,10 @@ final class ConfigImportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var root = config.root();
-        var around = root.around();
-        var source = ManifestSource.of(file.isEmpty() ? "kubeone.yaml" : file, around.directory())
-                .over(TerraformSource.read(terraform, around))
-                .with(CredentialCheck.read(credentials, around.directory()));
+        var console = root.console();
+        var source = ManifestSource.of(file.isEmpty() ? "kubeone.yaml" : file, console.directory())
+                .over(TerraformSource.read(terraform, console))
+                .with(CredentialCheck.read(credentials, console.directory()));
         var manifest = file.isEmpty() ? ImportedManifest.fresh(name) : ImportedManifest.of(source);
         var flags = Stream.of(
                         new Flag("--host", "publicAddress", host),
@@ -153,11 +156,20 @@ final class ConfigImportCommand implements Callable<Integer> {
             source.read(manifest.readable()).problems().forEach(problem -> refuseIfOfFlag(problem, flags));
         }
         var loaded = source.load(manifest.readable());
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            var sent = ClusterOption.forWorker(loaded, server, around);
-            hostKeys.confirm(sent, server, around);
-            return new ImportDialogue(around, server).run(source, manifest, sent, files);
+        try (var server = root.connect(Purpose.WORK)) {
+            var sent = ClusterOption.forWorker(loaded, server, console);
+            hostKeys.confirm(sent, server, console);
+            new ImportRequests(console, server).complete(source, manifest, sent, files);
         }
+        var text = manifest.text();
+        console.out().print(text);
+        console.out().flush();
+        manifest.notes().forEach(note -> console.err().println("warning: " + note.replaceAll("\\p{Cc}", "?")));
+        var reading = source.read(text.getBytes(UTF_8));
+        if (!reading.good()) {
+            throw new ManifestRefusedException("the imported manifest", reading.problems(), reading.warnings());
+        }
+        return 0;
     }
 
     /** The text that has the problem is not in any file. */

@@ -1,7 +1,12 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.MachineDeploymentsDialogue;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.client.output.DataWriter;
+import dev.kubeone.client.output.OutputFormat;
+import dev.kubeone.manifests.machines.MachineDeployments;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
@@ -29,6 +34,29 @@ final class ConfigMachineDeploymentsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var root = config.root();
-        return new MachineDeploymentsDialogue(output.screen(root)).run(manifest.read(root.around()));
+        var console = root.console();
+        var file = manifest.read(console);
+
+        file.warnings().forEach(warning -> console.err().println("warning: " + warning));
+        List<JsonNode> objects = MachineDeployments.of(file.manifest());
+        if (objects.isEmpty()) {
+            console.err().println("The manifest has no dynamicWorkers, so there is nothing to print.");
+        } else {
+            console.err().println("These objects are applied automatically by kubeone-client apply.");
+        }
+        MachineDeployments.withheld(file.manifest())
+                .forEach(path -> console.err()
+                        .println("warning: " + path
+                                + " is a secret or a secret reference; replace it with the actual value"));
+        if (output.screen(root).format() == OutputFormat.json) {
+            console.out().println(DataWriter.write(objects, OutputFormat.json));
+        } else {
+            console.out()
+                    .print(objects.stream()
+                            .map(object -> DataWriter.write(object, OutputFormat.yaml) + "\n")
+                            .collect(Collectors.joining("---\n")));
+        }
+        console.out().flush();
+        return 0;
     }
 }

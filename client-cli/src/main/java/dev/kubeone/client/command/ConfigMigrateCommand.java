@@ -1,7 +1,14 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.MigrateDialogue;
+import dev.kubeone.manifests.loading.ManifestText;
 import dev.kubeone.manifests.migration.ManifestVersion;
+import dev.kubeone.manifests.migration.Migrated;
+import dev.kubeone.manifests.migration.Migration;
+import dev.kubeone.manifests.migration.MigrationRefusedException;
+import dev.kubeone.manifests.reading.ManifestReader;
+import dev.kubeone.manifests.reading.Problem;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.plan.Count;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,7 +38,7 @@ final class ConfigMigrateCommand implements Callable<Integer> {
             defaultValue = "kubeone.yaml",
             paramLabel = "FILE",
             description = "Path to the manifest. Default: ${DEFAULT-VALUE}.")
-    private String manifest;
+    private String file;
 
     @Option(
             names = "--to",
@@ -49,6 +56,52 @@ final class ConfigMigrateCommand implements Callable<Integer> {
         var version = ManifestVersion.of(to)
                 .orElseThrow(() -> new ParameterException(
                         spec.commandLine(), "--to must be one of " + String.join(", ", ManifestVersion.names())));
-        return new MigrateDialogue(config.root().around()).run(manifest, version, inPlace);
+        var console = config.root().console();
+        var text = ManifestText.read(file, console.directory());
+        try {
+            var migrated = Migration.migrate(text, version);
+            if (inPlace && !migrated.text().text().equals(text)) {
+                ManifestText.write(file, console.directory(), migrated.text().text());
+            } else if (!inPlace) {
+                console.out().print(migrated.text().text());
+                console.out().flush();
+            }
+            report(migrated);
+            leftToDo(migrated, inPlace ? migrated.text().text() : text);
+            return 0;
+        } catch (MigrationRefusedException refused) {
+            refused.obstacles().stream()
+                    .map(o -> new Problem(file, o.line(), o.column(), o.path(), o.message(), o.hint()))
+                    .forEach(problem -> say("problem: " + problem.text()));
+            say("error: " + file + " cannot be migrated; nothing was written");
+            return FailureKind.MANIFEST.exitCode();
+        }
+    }
+
+    private void report(Migrated migrated) {
+        if (migrated.from() == migrated.to()) {
+            say(file + " is already " + migrated.to().title() + "; nothing was changed");
+            return;
+        }
+        migrated.notes().forEach(note -> say(file + ":" + note.text()));
+        if (!migrated.kept()) {
+            say("warning: could not preserve the comments in " + file + " because of its formatting");
+        }
+        say(file + ": " + migrated.from().title() + " → " + migrated.to().title());
+    }
+
+    private void leftToDo(Migrated migrated, String text) {
+        if (migrated.to() != ManifestVersion.CURRENT) {
+            return;
+        }
+        var problems = ManifestReader.of(text).named(file).read().problems();
+        problems.forEach(problem -> say("problem: " + problem.text()));
+        if (!problems.isEmpty()) {
+            say(Count.of(problems.size(), "problem") + " must be fixed before the manifest can be applied");
+        }
+    }
+
+    private void say(String line) {
+        config.root().console().err().println(line);
     }
 }

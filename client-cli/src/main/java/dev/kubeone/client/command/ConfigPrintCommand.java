@@ -64,18 +64,18 @@ final class ConfigPrintCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var around = config.root().around();
+        var console = config.root().console();
         if (podSecurityPolicy) {
-            around.err()
+            console.err()
                     .println("warning: --enable-pod-security-policy has no effect: Kubernetes 1.25 removed the API");
         }
         var setsFields = spec.commandLine().getParseResult().matchedOptions().stream()
                 .anyMatch(option -> !option.inherited() && !option.longestName().equals("--full"));
         if (!setsFields) {
-            around.out().print(full ? ManifestExample.full() : ManifestExample.least());
+            console.out().print(full ? ManifestExample.full() : ManifestExample.least());
         } else {
-            around.out().print(manifest().yaml());
-            around.out().print(full ? "\n" + ManifestExample.full().replaceAll("(?m)^(?=[^#\\n])", "#") : "");
+            console.out().print(manifest().yaml());
+            console.out().print(full ? "\n" + ManifestExample.full().replaceAll("(?m)^(?=[^#\\n])", "#") : "");
         }
         return 0;
     }

@@ -20,7 +20,7 @@ final class ConfigSchemaCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        config.root().around().out().print(ManifestSchema.text());
+        config.root().console().out().print(ManifestSchema.text());
         return 0;
     }
 }

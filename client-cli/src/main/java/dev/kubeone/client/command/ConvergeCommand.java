@@ -2,8 +2,8 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
-import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Mixin;

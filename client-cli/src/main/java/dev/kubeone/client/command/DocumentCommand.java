@@ -40,7 +40,7 @@ final class DocumentCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var target = root.around().directory().resolve(directory);
+        var target = root.console().directory().resolve(directory);
         Map<String, String> files;
         try {
             Files.createDirectories(target);
@@ -64,7 +64,7 @@ final class DocumentCommand implements Callable<Integer> {
                             "specify a writable directory with -o"),
                     cause);
         }
-        root.around().err().println("Wrote " + files.size() + " files to " + target);
+        root.console().err().println("Wrote " + files.size() + " files to " + target);
         return 0;
     }
 }

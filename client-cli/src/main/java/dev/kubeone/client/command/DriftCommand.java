@@ -45,18 +45,18 @@ final class DriftCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var name = cluster.isEmpty() ? "" : ClusterName.checked(cluster);
-        var file = name.isEmpty() ? manifest.load(root.around()) : null;
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            var who = root.around().who();
+        var file = name.isEmpty() ? manifest.load(root.console()) : null;
+        try (var server = root.connect(Purpose.WORK)) {
+            var who = root.console().who();
             RunRequest request;
             if (file == null) {
                 var latest = new Kubeconfigs(server).requestOf(name);
                 request = new RunRequest(latest.manifest(), latest.files(), false, true, who, RunOptions.NONE);
             } else {
-                var sealed = manifest.sealed(file, server, root.around());
+                var sealed = manifest.sealed(file, server, root.console());
                 request = new RunRequest(sealed.manifest(), sealed.files(), false, true, who, RunOptions.NONE);
             }
-            hostKeys.confirm(request.manifest(), server, root.around());
+            hostKeys.confirm(request.manifest(), server, root.console());
             return new PlanDialogue(RunKind.RECONCILE, output.screen(root)).run(request, server);
         }
     }

@@ -34,7 +34,7 @@ final class EtcdSnapshotCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var root = parent.root();
-        var screen = new Screen(root.around(), root.ink(), OutputFormat.text);
+        var screen = new Screen(root.console(), root.ink(), OutputFormat.text);
         return target.withManifest(
                 root, "", hostKeys, (manifest, server) -> new BackupDialogue(screen, server).snapshot(manifest, file));
     }

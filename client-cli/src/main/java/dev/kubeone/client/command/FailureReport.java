@@ -1,7 +1,7 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.manifest.ManifestRefusedException;
 import dev.kubeone.client.text.FailureText;
+import dev.kubeone.manifests.loading.ManifestRefusedException;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.connection.ServerFailures;
@@ -22,10 +22,10 @@ final class FailureReport implements IExecutionExceptionHandler {
     @Override
     public int handleExecutionException(Exception problem, CommandLine command, ParseResult parsed) {
         if (problem instanceof ParameterException usage) {
-            return new UsageReport(root.around()).handleParseException(usage, new String[0]);
+            return new UsageReport(root.console()).handleParseException(usage, new String[0]);
         }
         if (root.debug()) {
-            problem.printStackTrace(root.around().err());
+            problem.printStackTrace(root.console().err());
         }
         if (problem instanceof ManifestRefusedException refused) {
             return report(String.valueOf(refused.getMessage()), FailureKind.MANIFEST);
@@ -52,7 +52,7 @@ final class FailureReport implements IExecutionExceptionHandler {
     }
 
     private int report(String sentence, FailureKind kind) {
-        root.around().err().println("error: " + root.hints().complete(sentence));
+        root.console().err().println("error: " + root.hints().complete(sentence));
         return kind.exitCode();
     }
 }

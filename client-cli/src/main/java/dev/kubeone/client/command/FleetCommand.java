@@ -1,16 +1,27 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.FleetStatusDialogue;
+import dev.kubeone.client.dialogue.ExitCodes;
 import dev.kubeone.client.dialogue.RolloutDialogue;
+import dev.kubeone.client.dialogue.Screen;
 import dev.kubeone.client.run.FleetOverview;
 import dev.kubeone.client.run.Rollout;
 import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.text.Table;
 import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.RunKind;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,6 +35,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Example:", "  kubeone-client fleet apply -f fleet.yaml"})
 final class FleetCommand extends GroupCommand {
+    private static final String UNKNOWN = "unknown";
+
     private static final RunOptions APPLY =
             RunOptions.of(new RunKind.ApplyOptions(EnumSet.allOf(DriftKind.class), false));
 
@@ -36,7 +49,7 @@ final class FleetCommand extends GroupCommand {
         private OutputOption output;
 
         int with(RootCommand root, ToIntFunction<RolloutDialogue> action) {
-            try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
+            try (var server = root.connect(Purpose.LOOK)) {
                 var rollout = Rollout.latest(server, name);
                 return action.applyAsInt(
                         new RolloutDialogue(output.screen(root).about(rollout.command()), server, rollout));
@@ -62,16 +75,17 @@ final class FleetCommand extends GroupCommand {
             footer = {"", "Example:", "  kubeone-client fleet status -f fleet.yaml"})
     int status(@Mixin FleetOption file, @Mixin OutputOption output) {
         var root = root();
-        var loaded = file.load(root.around());
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+        var loaded = file.load(root.console());
+        try (var server = root.connect(Purpose.WORK)) {
             var waves = loaded.fleet().waves().stream()
                     .map(wave -> wave.map(member -> new FleetOverview.Member(
                             Objects.requireNonNull(loaded.manifests().get(member))
                                     .manifest(),
-                            () -> loaded.sealed(member, server, root.around()))))
+                            () -> loaded.sealed(member, server, root.console()))))
                     .toList();
-            return new FleetStatusDialogue(output.screen(root))
-                    .show(new FleetOverview(server, APPLY, root.around().who()).of(waves));
+            return show(
+                    output.screen(root),
+                    new FleetOverview(server, APPLY, root.console().who()).of(waves));
         }
     }
 
@@ -105,7 +119,7 @@ final class FleetCommand extends GroupCommand {
                     boolean securityOnly,
             @Option(names = "--dry-run", description = "Show the plans and change nothing.") boolean dryRun) {
         var options = RunOptions.of(new RunKind.PatchOptions(
-                true, securityOnly, root().around().clock().millis()));
+                true, securityOnly, root().console().clock().millis()));
         return rollout.start(root(), RunKind.PATCH, options, dryRun ? null : approval);
     }
 
@@ -180,5 +194,54 @@ final class FleetCommand extends GroupCommand {
             footer = {"", "Example:", "  kubeone-client fleet cancel shops"})
     int cancel(@Mixin Target fleet, @Mixin Reason reason) {
         return fleet.with(root(), dialogue -> dialogue.decide("cancel", "", reason.text));
+    }
+
+    /** Returns 0 if every cluster is healthy, 10 if one is unhealthy, and otherwise 14. */
+    private static int show(Screen screen, List<FleetOverview.Row> rows) {
+        var table = new Table(
+                "WAVE",
+                "CLUSTER",
+                "SITE",
+                "VERSION",
+                "SUPPORT ENDS",
+                "HEALTH",
+                "DRIFT",
+                "CERTIFICATES EXPIRE",
+                "VERIFIED BACKUP",
+                "OPEN RUN");
+        for (var row : rows) {
+            var drift = row.drift();
+            var backup = row.verifiedBackupAtMs();
+            table.row(
+                    row.wave(),
+                    row.cluster(),
+                    or(row.site(), "-"),
+                    or(row.version(), UNKNOWN),
+                    or(row.endOfSupport(), UNKNOWN),
+                    row.health().name().toLowerCase(Locale.ROOT),
+                    drift == null ? UNKNOWN : drift == 0 ? "none" : Count.of(drift, "change"),
+                    or(day(row.firstCertificateExpiryMs()), UNKNOWN),
+                    backup == null ? UNKNOWN : or(day(backup), "none"),
+                    or(row.openRun(), "-"));
+        }
+        var problems =
+                rows.stream().flatMap(row -> row.problems().stream().map(problem -> row.cluster() + ": " + problem));
+        screen.answer(
+                Map.of("clusters", rows),
+                Stream.concat(table.lines().stream(), problems).toList());
+        return ExitCodes.of(rows.stream()
+                .map(FleetOverview.Row::health)
+                .max(Comparator.naturalOrder())
+                .orElseThrow());
+    }
+
+    private static String day(long ms) {
+        return ms == 0
+                ? ""
+                : LocalDate.ofInstant(Instant.ofEpochMilli(ms), ZoneOffset.UTC).toString();
+    }
+
+    private static String or(String text, String otherwise) {
+        return text.isEmpty() ? otherwise : text;
     }
 }

@@ -1,11 +1,11 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.console.BoundedFile;
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.client.manifest.ManifestFile;
-import dev.kubeone.client.manifest.ManifestRefusedException;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.fields.FleetFields;
+import dev.kubeone.manifests.loading.BoundedFile;
+import dev.kubeone.manifests.loading.ManifestFile;
+import dev.kubeone.manifests.loading.ManifestRefusedException;
 import dev.kubeone.manifests.reading.FleetReader;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
@@ -49,22 +49,22 @@ final class FleetOption {
         }
 
         /** Seals the cluster's secrets for the workers of its site. */
-        FleetRequest.Cluster sealed(FleetFields.Member member, Server server, ConsoleContext around) {
+        FleetRequest.Cluster sealed(FleetFields.Member member, Server server, ConsoleContext console) {
             var file = ManifestOption.of(located.apply(member))
-                    .sealed(Objects.requireNonNull(manifests.get(member)), server, around);
+                    .sealed(Objects.requireNonNull(manifests.get(member)), server, console);
             return new FleetRequest.Cluster(file.manifest(), file.files());
         }
     }
 
     /** @throws ManifestRefusedException with the problems of the fleet file and of all its manifests */
-    Loaded load(ConsoleContext around) {
+    Loaded load(ConsoleContext console) {
         var manifests = new LinkedHashMap<FleetFields.Member, ManifestFile>();
         var refusals = new ArrayList<ManifestRefusedException>();
         var reader = new FleetReader(file);
-        var fleet = reader.read(text(around), member -> {
+        var fleet = reader.read(text(console), member -> {
             try {
-                var loaded = ManifestOption.of(located(member)).load(around);
-                loaded.warnings().forEach(warning -> around.err().println("warning: " + warning));
+                var loaded = ManifestOption.of(located(member)).load(console);
+                loaded.warnings().forEach(warning -> console.err().println("warning: " + warning));
                 manifests.put(member, loaded);
                 return Optional.of(loaded.manifest());
             } catch (ManifestRefusedException invalid) {
@@ -97,10 +97,10 @@ final class FleetOption {
         }
     }
 
-    private String text(ConsoleContext around) {
+    private String text(ConsoleContext console) {
         var what = "read the fleet file";
         try {
-            var bytes = BoundedFile.read(around.directory().resolve(file), LARGEST)
+            var bytes = BoundedFile.read(console.directory().resolve(file), LARGEST)
                     .orElseThrow(() -> unreadable(what, file, "the file is larger than 1 MB", null));
             return FileText.of(bytes);
         } catch (FileRefusedException e) {

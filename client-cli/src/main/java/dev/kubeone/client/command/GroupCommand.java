@@ -21,7 +21,7 @@ abstract class GroupCommand implements Runnable {
     @Override
     public void run() {
         if (root.dialect() == Dialect.KUBEONE) {
-            spec.commandLine().usage(root.around().out());
+            spec.commandLine().usage(root.console().out());
             return;
         }
         throw new ParameterException(

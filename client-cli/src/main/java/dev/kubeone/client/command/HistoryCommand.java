@@ -1,8 +1,18 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.HistoryDialogue;
+import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.run.Retry;
+import dev.kubeone.client.run.RunCatalogue;
+import dev.kubeone.client.run.RunDescription;
+import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.text.HistoryText;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.run.RunStatus;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,13 +37,58 @@ final class HistoryCommand implements Callable<Integer> {
             defaultValue = "",
             paramLabel = "ID",
             description = "Run to show. Default: the latest run.")
-    private String run;
+    private String runId;
 
     @Override
     public Integer call() {
         var name = cluster.name();
-        try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
-            return new HistoryDialogue(output.screen(root)).run(name, run, server);
+        try (var server = root.connect(Purpose.LOOK)) {
+            var runs = new Runs(server);
+            var run = runs.run(runs.find(name, runId));
+            var description = run.describe();
+            var snapshot = run.awaitSnapshot();
+            var others = server.complete() ? new RunCatalogue(server).runsOf(name) : List.of(description);
+            var document = new HistoryDocument(name, others, snapshot.silence(), snapshot.answer(), run.retries());
+            screen().about(run.command()).answer(document, lines(document));
+            return snapshot.status().isPresent() || snapshot.endedWithoutStatus()
+                    ? 0
+                    : FailureKind.HOST_UNREACHABLE.exitCode();
         }
+    }
+
+    /**
+     * The JSON and YAML form of a cluster's history.
+     *
+     * @param runs newest first; empty if the server cannot list runs
+     * @param silence why {@code run} is missing, or ""
+     * @param run the requested run, or the latest by default; null if its status is unavailable
+     * @param laterTries the retries of its steps
+     */
+    record HistoryDocument(
+            String cluster,
+            List<RunDescription> runs,
+            String silence,
+            @Nullable RunStatus run,
+            List<Retry> laterTries) {
+        HistoryDocument {
+            laterTries = List.copyOf(laterTries);
+            runs = List.copyOf(runs);
+        }
+    }
+
+    private List<String> lines(HistoryDocument document) {
+        var lines = new ArrayList<>(HistoryText.table(document.runs(), "RUN", screen().nowMs()));
+        lines.add("");
+        if (document.run() == null) {
+            lines.add(document.silence());
+        } else {
+            lines.add("run " + document.run().runId());
+            lines.addAll(HistoryText.lines(document.run(), document.laterTries()));
+        }
+        return lines;
+    }
+
+    private Screen screen() {
+        return output.screen(root);
     }
 }

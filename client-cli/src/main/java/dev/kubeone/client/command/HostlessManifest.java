@@ -1,8 +1,8 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.client.manifest.ManifestFile;
-import dev.kubeone.client.manifest.ManifestSource;
+import dev.kubeone.manifests.loading.ManifestFile;
+import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.manifests.terraform.TerraformFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,11 +25,11 @@ final class HostlessManifest {
     }
 
     /** The result must not be used for a run. */
-    static ManifestFile read(ManifestOption manifest, ConsoleContext around) {
-        var terraform = manifest.terraform(around);
-        return ManifestSource.of(manifest.file(), around.directory())
+    static ManifestFile read(ManifestOption manifest, ConsoleContext console) {
+        var terraform = manifest.terraform(console);
+        return ManifestSource.of(manifest.file(), console.directory())
                 .over(terraform.given() ? terraform : PLACEHOLDER)
-                .with(manifest.credentials(around))
+                .with(manifest.credentials(console))
                 .load();
     }
 }

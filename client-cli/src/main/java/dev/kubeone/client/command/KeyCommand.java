@@ -28,7 +28,7 @@ final class KeyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var key = PersonalKey.of(root.around(), UserDirectory.state(root.around()));
+        var key = PersonalKey.of(root.console(), UserDirectory.state(root.console()));
         var facts = new LinkedHashMap<String, String>();
         facts.put("principal", key.who());
         facts.put("publicKey", key.publicLine());

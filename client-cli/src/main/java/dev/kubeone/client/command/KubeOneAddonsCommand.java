@@ -2,8 +2,8 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.components.ComponentCatalog;
-import dev.kubeone.client.manifest.ListedAddon;
 import dev.kubeone.client.text.Table;
+import dev.kubeone.manifests.loading.ListedAddon;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,8 +26,8 @@ final class KubeOneAddonsCommand {
             description = "List addons and built-in components.",
             footer = {"", "Example:", "  kubeone addons list -m kubeone.yaml -o json"})
     int list(@Mixin ManifestOption manifest, @Mixin OutputOption output) {
-        var file = manifest.read(root.around());
-        file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
+        var file = manifest.read(root.console());
+        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
         var addons = new TreeMap<String, Addon>();
         for (var listed : ListedAddon.of(file)) {
             var name = kubeOneName(listed);

@@ -44,7 +44,7 @@ final class KubeOneVersionCommand implements Callable<Integer> {
         var versions =
                 new Versions(Info.of(ProductVersion.text(), platform()), Info.of(machineController(), "linux/amd64"));
         // Scripts match Go's layout, which has no space before the colon.
-        root.around()
+        root.console()
                 .out()
                 .println(DataWriter.write(versions, OutputFormat.json).replace("\" : ", "\": "));
         return 0;

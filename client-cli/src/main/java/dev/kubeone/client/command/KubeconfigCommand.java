@@ -1,10 +1,15 @@
 package dev.kubeone.client.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kubeone.client.access.ClientIdentity;
+import dev.kubeone.client.access.GeneratedKubeconfig;
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.client.dialogue.KubeconfigDialogue;
+import dev.kubeone.client.console.PrivateFile;
 import dev.kubeone.client.run.Kubeconfigs;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
@@ -53,28 +58,57 @@ final class KubeconfigCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var dialogue = dialogue();
-        return withCluster("", dialogue::admin);
+        return withCluster("", this::admin);
     }
 
-    ConsoleContext around() {
-        return root.around();
-    }
-
-    KubeconfigDialogue dialogue() {
-        return new KubeconfigDialogue(root.around(), file);
+    ConsoleContext console() {
+        return root.console();
     }
 
     /** @param named the cluster name that follows a subcommand, or "" */
     int withCluster(String named, BiFunction<KubeOneCluster, Server, Integer> action) {
         var name = manifest.name(named.isEmpty() ? cluster : named);
-        var loaded = name.isEmpty() ? manifest.read(root.around()) : null;
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+        var loaded = name.isEmpty() ? manifest.read(root.console()) : null;
+        try (var server = root.connect(Purpose.WORK)) {
             var found = loaded == null
                     ? new Kubeconfigs(server).manifestOf(name)
-                    : ClusterOption.forWorker(loaded, server, root.around());
-            hostKeys.confirm(found, server, root.around());
+                    : ClusterOption.forWorker(loaded, server, root.console());
+            hostKeys.confirm(found, server, root.console());
             return action.apply(found, server);
+        }
+    }
+
+    /** Writes the cluster's admin kubeconfig. */
+    private int admin(KubeOneCluster manifest, Server server) {
+        write(new Kubeconfigs(server).fetch(manifest), "get nodes");
+        return 0;
+    }
+
+    /** Writes a kubeconfig with a new client certificate. */
+    int generate(KubeOneCluster manifest, ClientIdentity identity, Server server) {
+        var kubeconfig = GeneratedKubeconfig.issue(server, manifest, identity);
+        if (kubeconfig.limitedByCa()) {
+            console().err().println("warning: the lifetime was shortened because the cluster's CA expires first");
+        }
+        console()
+                .err()
+                .println("Issued a certificate for " + identity.user() + " in " + String.join(", ", identity.groups())
+                        + ", valid until " + UtcTime.text(kubeconfig.expiresAtMs()));
+        write(kubeconfig.text().getBytes(UTF_8), "auth whoami");
+        return 0;
+    }
+
+    private void write(byte[] kubeconfig, String example) {
+        if (file.isEmpty() || file.equals("-")) {
+            console().out().writeBytes(kubeconfig);
+            console().out().flush();
+        } else {
+            PrivateFile.write(
+                    console().directory().resolve(file),
+                    kubeconfig,
+                    "the kubeconfig",
+                    "specify a writable path with -o");
+            console().err().println("Wrote " + file + ". Try: kubectl --kubeconfig " + file + " " + example);
         }
     }
 }

@@ -59,12 +59,12 @@ final class KubeconfigGenerateCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var identity = new ClientIdentity(user(), groups(), Lifetime.parse("--ttl", lifetime));
-        var dialogue = parent.dialogue();
+        var dialogue = parent;
         return parent.withCluster(cluster, (manifest, server) -> dialogue.generate(manifest, identity, server));
     }
 
     private String user() {
-        return user.isEmpty() ? parent.around().who() : checked(user);
+        return user.isEmpty() ? parent.console().who() : checked(user);
     }
 
     private List<String> groups() {

@@ -1,7 +1,13 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.LocalDialogue;
 import dev.kubeone.client.local.LocalMode;
+import dev.kubeone.client.local.LocalStatus;
+import dev.kubeone.client.output.Logging;
+import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.text.UtcTime;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,7 +43,9 @@ final class LocalCommand implements Runnable {
             description = {"Show the status of the local server and workers.", "Does not start any process."},
             footer = {"", "Example:", "  kubeone-client local status"})
     int status(@Mixin OutputOption output) {
-        return new LocalDialogue(output.screen(root)).status(LocalMode.of(root.around()));
+        var status = LocalMode.of(root.console()).status();
+        output.screen(root).answer(status, lines(status));
+        return 0;
     }
 
     @Command(
@@ -45,7 +53,9 @@ final class LocalCommand implements Runnable {
             description = "Start the local server and worker if they are not running.",
             footer = {"", "Example:", "  kubeone-client local start"})
     int start(@Mixin OutputOption output) {
-        return new LocalDialogue(output.screen(root)).start(LocalMode.of(root.around()));
+        Logging.quiet();
+        LocalMode.of(root.console()).open(Purpose.START).close();
+        return status(output);
     }
 
     @Command(
@@ -56,7 +66,15 @@ final class LocalCommand implements Runnable {
             },
             footer = {"", "Example:", "  kubeone-client local stop"})
     int stop(@Mixin OutputOption output) {
-        return new LocalDialogue(output.screen(root)).stop(LocalMode.of(root.around()));
+        var local = LocalMode.of(root.console());
+        var ran = local.status().server().running();
+        local.stop();
+        if (ran) {
+            root.console()
+                    .err()
+                    .println("Stopped the local server and its workers; open runs resume at the next start");
+        }
+        return status(output);
     }
 
     @Command(
@@ -80,11 +98,40 @@ final class LocalCommand implements Runnable {
         if (lines < 1) {
             throw new ParameterException(spec.commandLine(), "--lines must be at least 1");
         }
-        return new LocalDialogue(output.screen(root)).logs(LocalMode.of(root.around()), which.name(), lines);
+        var local = LocalMode.of(root.console());
+        var document = new LinkedHashMap<String, Object>();
+        document.put("file", local.logFile(which.name()));
+        document.put("lines", local.log(which.name(), lines));
+        var text = new ArrayList<String>();
+        text.add("==> " + local.logFile(which.name()));
+        text.addAll(local.log(which.name(), lines));
+        output.screen(root).answer(document, text);
+        return 0;
     }
 
     enum LogName {
         server,
         worker
+    }
+
+    private static List<String> lines(LocalStatus status) {
+        var lines = new ArrayList<String>();
+        lines.add("server  " + part(status.server()));
+        lines.add("worker  " + part(status.worker()));
+        if (status.simulatedWorker().running()) {
+            lines.add("worker  " + part(status.simulatedWorker()));
+        }
+        if (!status.server().webUi().isEmpty()) {
+            lines.add("Web UI  " + status.server().webUi());
+        }
+        lines.add("state   " + status.folder());
+        return lines;
+    }
+
+    private static String part(LocalStatus.Part part) {
+        return part.running()
+                ? part.kind() + (part.address().isEmpty() ? "" : " on " + part.address()) + ", PID " + part.pid()
+                        + ", since " + UtcTime.text(part.startedAtMs())
+                : "not running";
     }
 }

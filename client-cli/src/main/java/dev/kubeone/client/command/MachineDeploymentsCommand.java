@@ -46,7 +46,7 @@ final class MachineDeploymentsCommand implements Runnable {
             description = "List MachineDeployments and their rollout progress.",
             footer = {"", "Example:", "  kubeone-client machinedeployments list prod"})
     int list(@Mixin ClusterArgument cluster, @Mixin OutputOption output) {
-        try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
+        try (var server = root.connect(Purpose.LOOK)) {
             return new MachinesDialogue(output.screen(root), cluster.name()).deployments(server);
         }
     }
@@ -90,7 +90,7 @@ final class MachineDeploymentsCommand implements Runnable {
     }
 
     private int change(Which which, Change change, int replicas, OutputOption output) {
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+        try (var server = root.connect(Purpose.WORK)) {
             return new MachinesDialogue(output.screen(root), ClusterName.checked(which.cluster))
                     .change(server, change, which.name, replicas);
         }

@@ -30,7 +30,7 @@ final class MachinesCommand implements Runnable {
             description = "List machines with their nodes and any problems.",
             footer = {"", "Example:", "  kubeone-client machines list prod"})
     int list(@Mixin ClusterArgument cluster, @Mixin OutputOption output) {
-        try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
+        try (var server = root.connect(Purpose.LOOK)) {
             return new MachinesDialogue(output.screen(root), cluster.name()).machines(server);
         }
     }

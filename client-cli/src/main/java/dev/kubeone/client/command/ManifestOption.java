@@ -1,14 +1,14 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.client.manifest.CredentialCheck;
-import dev.kubeone.client.manifest.ManifestFile;
-import dev.kubeone.client.manifest.ManifestSource;
 import dev.kubeone.client.run.WorkerKeys;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.terraform.TerraformSource;
 import dev.kubeone.manifests.credentials.CredentialsFile;
 import dev.kubeone.manifests.fields.FleetFields;
+import dev.kubeone.manifests.loading.CredentialCheck;
+import dev.kubeone.manifests.loading.ManifestFile;
+import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.manifests.terraform.TerraformFile;
 import java.util.Map;
 import picocli.CommandLine.Option;
@@ -61,51 +61,37 @@ final class ManifestOption {
     }
 
     /** Returns the unparsed Terraform output, or none if the flag is not set. */
-    TerraformFile terraform(ConsoleContext around) {
-        return TerraformSource.read(terraform, around);
+    TerraformFile terraform(ConsoleContext console) {
+        return TerraformSource.read(terraform, console);
     }
 
     /** Returns the entries of the credentials file, or an empty map if the flag is not set. */
-    Map<String, String> credentials(ConsoleContext around) {
-        var values = CredentialCheck.read(credentials, around.directory());
+    Map<String, String> credentials(ConsoleContext console) {
+        var values = CredentialCheck.read(credentials, console.directory());
         CredentialsFile.unused(values.keySet())
-                .forEach(warning -> around.err().println("warning: " + credentials + ": " + warning));
+                .forEach(warning -> console.err().println("warning: " + credentials + ": " + warning));
         return values;
     }
 
     /** Reads the manifest, merges the Terraform output and validates the result. */
-    ManifestFile read(ConsoleContext around) {
-        return read(around, credentials(around));
+    ManifestFile read(ConsoleContext console) {
+        return source(console).load();
     }
 
-    private ManifestFile read(ConsoleContext around, Map<String, String> values) {
-        return ManifestSource.of(file, around.directory())
-                .over(terraform(around))
-                .with(values)
-                .load();
+    ManifestSource source(ConsoleContext console) {
+        var values = credentials(console);
+        return ManifestSource.of(file, console.directory())
+                .over(terraform(console))
+                .with(values);
     }
 
     /** Reads the manifest for a run, which also requires the provider credentials. */
-    ManifestFile load(ConsoleContext around) {
-        var values = credentials(around);
-        var loaded = read(around, values);
-        CredentialCheck.require(loaded.manifest().cloudProvider(), values, around);
-        CredentialCheck.requireForMachines(loaded.manifest(), values, around);
-        return loaded.withCredentials(values, around);
+    ManifestFile load(ConsoleContext console) {
+        return source(console).loadForRun(console.caller());
     }
 
     /** Seals the manifest's inline secrets for the worker so that it can be sent to the server. */
-    ManifestFile sealed(ManifestFile loaded, Server server, ConsoleContext around) {
-        return sealed(loaded, workerKey, server, around);
-    }
-
-    /** @param workerKey the file with the worker's public key, or "" */
-    static ManifestFile sealed(ManifestFile loaded, String workerKey, Server server, ConsoleContext around) {
-        var named = workerKey.isEmpty() ? around.environment("KUBEONE_WORKER_KEY") : workerKey;
-        return loaded.sealed(
-                server.local() ? around.environment() : Map.of(),
-                () -> named.isEmpty()
-                        ? WorkerKeys.ask(server.at(loaded.manifest().site()))
-                        : WorkerKeys.read(around.directory().resolve(named)));
+    ManifestFile sealed(ManifestFile loaded, Server server, ConsoleContext console) {
+        return WorkerKeys.sealed(loaded, workerKey, server, console);
     }
 }

@@ -20,7 +20,9 @@ final class MigrateCommand {
                             description = "Has no effect.")
                     boolean approved,
             @Option(names = "--complete", description = "Has no effect.") boolean complete) {
-        root.around().err().println("Nothing to migrate: no supported Kubernetes version has in-tree cloud providers.");
+        root.console()
+                .err()
+                .println("Nothing to migrate: no supported Kubernetes version has in-tree cloud providers.");
         return 0;
     }
 

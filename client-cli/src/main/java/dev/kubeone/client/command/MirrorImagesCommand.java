@@ -2,16 +2,23 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.compat.KubeOneImages;
-import dev.kubeone.client.dialogue.MirrorImagesDialogue;
+import dev.kubeone.client.dialogue.Screen;
 import dev.kubeone.client.images.ImageMirror;
-import dev.kubeone.client.manifest.ManifestImages;
-import dev.kubeone.client.server.Logging;
+import dev.kubeone.client.output.Logging;
 import dev.kubeone.manifests.images.ClusterImage.Part;
 import dev.kubeone.manifests.images.ClusterImages;
 import dev.kubeone.manifests.images.ImageCopy;
+import dev.kubeone.manifests.loading.ManifestImages;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -124,8 +131,7 @@ final class MirrorImagesCommand implements Callable<Integer> {
         var wanted = providers.keeps();
         var copies =
                 copies().filter(copy -> wanted.test(copy.from())).distinct().toList();
-        var dialogue = new MirrorImagesDialogue(output.screen(root));
-        return dryRun ? dialogue.plan(copies) : dialogue.run(copies, new ImageMirror(insecure), parallel);
+        return dryRun ? plan(copies) : copy(copies, new ImageMirror(insecure));
     }
 
     private Stream<ImageCopy> copies() {
@@ -135,7 +141,7 @@ final class MirrorImagesCommand implements Callable<Integer> {
             return KubeOneImages.allVersions().stream().flatMap(this::copies);
         }
         if (version.isEmpty()) {
-            var file = HostlessManifest.read(manifest, root.around());
+            var file = HostlessManifest.read(manifest, root.console());
             var wanted = file.manifest().versions().kubernetes();
             warnOfUnknownTags(wanted);
             return filtered(ManifestImages.copies(file, registry), wanted);
@@ -175,6 +181,103 @@ final class MirrorImagesCommand implements Callable<Integer> {
 
     private void warnOfUnknownTags(String kubernetes) {
         ClusterImages.unknownTagsWarning(kubernetes)
-                .ifPresent(warning -> root.around().err().println("warning: " + warning));
+                .ifPresent(warning -> root.console().err().println("warning: " + warning));
+    }
+
+    enum Outcome {
+        copied,
+        present,
+        failed,
+        planned
+    }
+
+    /**
+     * The result for one image.
+     *
+     * @param problem why the image was not copied and how to fix that, or ""
+     */
+    record Mirrored(String from, String to, Outcome outcome, String problem) {
+        String line() {
+            return switch (outcome) {
+                case copied -> "copied " + to;
+                case present -> "already present " + to;
+                case failed -> "failed " + problem;
+                case planned -> from + " -> " + to;
+            };
+        }
+    }
+
+    /** Prints the images that would be copied. */
+    private int plan(List<ImageCopy> copies) {
+        var planned = copies.stream()
+                .map(copy -> new Mirrored(copy.from(), copy.to(), Outcome.planned, ""))
+                .toList();
+        screen().answer(planned, planned.stream().map(Mirrored::line).toList());
+        return 0;
+    }
+
+    /**
+     * Copies the images.
+     *
+     * @return 0 on success, the exit code of the first failure if all copies failed, or the code for partial success
+     */
+    private int copy(List<ImageCopy> copies, ImageMirror mirror) {
+        var workers = Executors.newFixedThreadPool(parallel);
+        try {
+            return copy(copies, mirror, workers);
+        } catch (InterruptedException woken) {
+            Thread.currentThread().interrupt();
+            return FailureKind.CANCELLED.exitCode();
+        } catch (ExecutionException unforeseen) {
+            throw new IllegalStateException("unexpected error while copying an image", unforeseen.getCause());
+        } finally {
+            workers.shutdownNow();
+        }
+    }
+
+    private int copy(List<ImageCopy> copies, ImageMirror mirror, ExecutorService workers)
+            throws InterruptedException, ExecutionException {
+        var failures = new ArrayList<FailureKind>();
+        var ended = new ExecutorCompletionService<Mirrored>(workers);
+        copies.forEach(copy -> ended.submit(() -> one(copy, mirror, failures)));
+        var all = new ArrayList<Mirrored>();
+        while (all.size() < copies.size()) {
+            var image = ended.take().get();
+            all.add(image);
+            if (!screen().document()) {
+                screen().say(image.line());
+            }
+        }
+        screen().answer(all, List.of(summary(all)));
+        if (failures.isEmpty()) {
+            return 0;
+        }
+        return (failures.size() == copies.size() ? failures.get(0) : FailureKind.DONE_IN_PART).exitCode();
+    }
+
+    private static Mirrored one(ImageCopy copy, ImageMirror mirror, List<FailureKind> failures) {
+        try {
+            var outcome = mirror.copy(copy) ? Outcome.copied : Outcome.present;
+            return new Mirrored(copy.from(), copy.to(), outcome, "");
+        } catch (OperatorException e) {
+            synchronized (failures) {
+                failures.add(e.failure().kind());
+            }
+            return new Mirrored(
+                    copy.from(), copy.to(), Outcome.failed, e.failure().sentence());
+        }
+    }
+
+    private static String summary(List<Mirrored> all) {
+        return count(all, Outcome.copied) + " copied, " + count(all, Outcome.present) + " already present, "
+                + count(all, Outcome.failed) + " failed";
+    }
+
+    private static long count(List<Mirrored> all, Outcome outcome) {
+        return all.stream().filter(image -> image.outcome() == outcome).count();
+    }
+
+    private Screen screen() {
+        return output.screen(root);
     }
 }

@@ -3,8 +3,8 @@ package dev.kubeone.client.command;
 import dev.kubeone.client.dialogue.PlanDialogue;
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
-import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Option;
@@ -21,7 +21,7 @@ abstract class OneOffCommand extends StartRunCommand {
 
     /** Distinguishes this request from earlier ones with the same arguments. */
     long now() {
-        return root().around().clock().millis();
+        return root().console().clock().millis();
     }
 
     @Override
@@ -30,7 +30,7 @@ abstract class OneOffCommand extends StartRunCommand {
             return dialogue.run(sealed, server);
         }
         var request = new RunRequest(
-                sealed.manifest(), sealed.files(), false, true, screen.around().who(), options());
+                sealed.manifest(), sealed.files(), false, true, screen.console().who(), options());
         return new PlanDialogue(kind(), screen).run(request, server);
     }
 }

@@ -30,7 +30,7 @@ final class OutputOption {
     }
 
     Screen screen(RootCommand root) {
-        return new Screen(root.around(), root.ink(), format)
+        return new Screen(root.console(), root.ink(), format)
                 .naming(root.verbose())
                 .with(root.hints());
     }

@@ -1,8 +1,8 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.dialogue.PlanDialogue;
-import dev.kubeone.client.manifest.CredentialCheck;
 import dev.kubeone.client.server.Purpose;
+import dev.kubeone.manifests.loading.CredentialCheck;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import java.util.concurrent.Callable;
@@ -74,15 +74,15 @@ final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var file = manifest.load(root.around());
+        var file = manifest.load(root.console());
         if (kind.kind().appliesManifest()) {
             CredentialCheck.requireLongLived(file);
         }
-        file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            hostKeys.confirm(file.manifest(), server, root.around());
+        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
+        try (var server = root.connect(Purpose.WORK)) {
+            hostKeys.confirm(file.manifest(), server, root.console());
             return new PlanDialogue(kind.kind(), output.screen(root).naming(all), diff)
-                    .run(manifest.sealed(file, server, root.around()), losses.addTo(RunOptions.NONE), server);
+                    .run(manifest.sealed(file, server, root.console()), losses.addTo(RunOptions.NONE), server);
         }
     }
 }

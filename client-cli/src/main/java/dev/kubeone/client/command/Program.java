@@ -15,26 +15,26 @@ import picocli.CommandLine.Help.Ansi;
 public final class Program {
     private Program() {}
 
-    public static int run(String[] arguments, ConsoleContext around, ServerAccess servers) {
-        return run(Dialect.CLIENT, arguments, around, servers);
+    public static int run(String[] arguments, ConsoleContext console, ServerAccess servers) {
+        return run(Dialect.CLIENT, arguments, console, servers);
     }
 
-    public static int run(Dialect dialect, String[] arguments, ConsoleContext around, ServerAccess servers) {
-        var line = line(dialect, around, servers, arguments);
+    public static int run(Dialect dialect, String[] arguments, ConsoleContext console, ServerAccess servers) {
+        var line = line(dialect, console, servers, arguments);
         return line.execute(Invocation.arranged(dialect, line.getCommandSpec(), arguments));
     }
 
-    static CommandLine line(ConsoleContext around, ServerAccess servers) {
-        return line(Dialect.CLIENT, around, servers);
+    static CommandLine line(ConsoleContext console, ServerAccess servers) {
+        return line(Dialect.CLIENT, console, servers);
     }
 
     /** Creates the parser with the commands that the arguments need; without arguments, with all commands. */
-    static CommandLine line(Dialect dialect, ConsoleContext around, ServerAccess servers, String... arguments) {
-        var root = new RootCommand(dialect, around, servers);
+    static CommandLine line(Dialect dialect, ConsoleContext console, ServerAccess servers, String... arguments) {
+        var root = new RootCommand(dialect, console, servers);
         var line = new CommandLine(root).setCommandName(dialect.executable());
         KubeOneCommands.register(line, dialect, arguments);
-        line.setOut(new PrintWriter(around.out(), true, UTF_8));
-        line.setErr(new PrintWriter(around.err(), true, UTF_8));
+        line.setOut(new PrintWriter(console.out(), true, UTF_8));
+        line.setErr(new PrintWriter(console.err(), true, UTF_8));
         line.setUsageHelpWidth(100);
         CommandGroups.install(line, dialect);
         line.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
@@ -42,7 +42,7 @@ public final class Program {
         line.registerConverter(boolean.class, new GoBoolean());
         line.registerConverter(Boolean.class, new GoBoolean());
         line.setExecutionExceptionHandler(new FailureReport(root));
-        line.setParameterExceptionHandler(new UsageReport(around));
+        line.setParameterExceptionHandler(new UsageReport(console));
         if (dialect == Dialect.KUBEONE) {
             line.setOverwrittenOptionsAllowed(true);
             line.setExpandAtFiles(false);

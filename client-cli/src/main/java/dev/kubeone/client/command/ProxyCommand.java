@@ -1,7 +1,11 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.access.ConnectProxy;
+import dev.kubeone.client.access.HttpListener;
 import dev.kubeone.client.access.ListenAddress;
-import dev.kubeone.client.dialogue.ProxyDialogue;
+import dev.kubeone.client.server.HostKind;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -39,13 +43,45 @@ final class ProxyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var address = ListenAddress.parse("--listen", listen);
-        return new ProxyDialogue(root.around())
-                .run(manifest.read(root.around()).manifest(), address, acceptsNewHostKeys());
+        var console = root.console();
+        var cluster = manifest.read(console).manifest();
+        if (HostKind.of(console) == HostKind.SIMULATED) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "start the proxy",
+                    cluster.name(),
+                    "simulated hosts accept no SSH connections",
+                    "unset KUBEONE_HOSTS to use real hosts");
+        }
+        try (var socket = address.bind();
+                var proxy = new ConnectProxy(cluster.controlPlane().hosts(), console, acceptsNewHostKeys())) {
+            proxy.connect();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> close(proxy)));
+            if (!socket.getInetAddress().isLoopbackAddress()) {
+                console.err()
+                        .println("warning: the proxy has no authentication, and other machines can use it to reach"
+                                + " the cluster's network");
+            }
+            console.err().println("The proxy runs until you press Ctrl-C. In another terminal, run:");
+            console.out().println("export HTTPS_PROXY=" + address.url(socket));
+            HttpListener.serve(socket, proxy);
+        }
+        return 0;
     }
 
     /** The variable means the same as on a worker. */
     private boolean acceptsNewHostKeys() {
-        var setting = root.around().environment("KUBEONE_ACCEPT_NEW_HOST_KEYS");
+        var setting = root.console().environment("KUBEONE_ACCEPT_NEW_HOST_KEYS");
         return setting.isEmpty() ? acceptNewHostKeys : setting.equals("true");
+    }
+
+    private void close(ConnectProxy proxy) {
+        try {
+            proxy.close();
+        } catch (IOException cause) {
+            root.console()
+                    .err()
+                    .println("warning: could not remove the temporary SSH configuration: " + cause.getMessage());
+        }
     }
 }

@@ -20,10 +20,10 @@ final class QueryOptions {
     private HostKeysOption hostKeys;
 
     int run(RootCommand root, Query query) {
-        var loaded = manifest.read(root.around());
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            var sent = ClusterOption.forWorker(loaded, server, root.around());
-            hostKeys.confirm(sent, server, root.around());
+        var loaded = manifest.read(root.console());
+        try (var server = root.connect(Purpose.WORK)) {
+            var sent = ClusterOption.forWorker(loaded, server, root.console());
+            hostKeys.confirm(sent, server, root.console());
             return query.run(output.screen(root), server, sent);
         }
     }

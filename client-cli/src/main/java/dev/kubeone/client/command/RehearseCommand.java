@@ -1,9 +1,17 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.RehearseDialogue;
+import dev.kubeone.client.run.Runs;
+import dev.kubeone.client.run.WorkerRequest;
 import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.text.Forecast;
+import dev.kubeone.client.text.RehearsalText;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.messages.RehearsalRequest;
 import dev.kubeone.model.messages.RunOptions;
+import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.rehearsal.Rehearsal;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -71,20 +79,42 @@ final class RehearseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var wish = new RehearseDialogue.Request(
-                upgrade ? RunKind.UPGRADE : RunKind.INSTALL,
-                RunOptions.of(new RunKind.UpgradeOptions(approveEach.each())),
-                version(),
-                startsAtMs(),
-                held);
-        var file = manifest.load(root.around());
-        file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
+        var options = RunOptions.of(new RunKind.UpgradeOptions(approveEach.each()));
+        var version = version();
+        var startsAtMs = startsAtMs();
+        var file = manifest.load(root.console());
+        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
+        try (var server = root.connect(Purpose.WORK)) {
             if (from.isEmpty()) {
-                hostKeys.confirm(file.manifest(), server, root.around());
+                hostKeys.confirm(file.manifest(), server, root.console());
             }
-            return new RehearseDialogue(wish, output.screen(root))
-                    .run(manifest.sealed(file, server, root.around()), server);
+            var screen = output.screen(root);
+            var sealed = manifest.sealed(file, server, root.console());
+            var usual = Forecast.by(new Runs(server).earlier(sealed.manifest().name()))
+                    .usual();
+            var request = new RehearsalRequest(
+                    upgrade ? RunKind.UPGRADE : RunKind.INSTALL,
+                    new RunRequest(
+                            sealed.manifest(),
+                            sealed.files(),
+                            false,
+                            false,
+                            root.console().who(),
+                            options),
+                    version,
+                    startsAtMs,
+                    held,
+                    usual.medians());
+            root.console().err().println("Rehearsing. The real hosts will not be changed.");
+            var rehearsal = WorkerRequest.start(
+                            server,
+                            WorkflowTypes.REHEARSE,
+                            "rehearse",
+                            request.run().manifest().name(),
+                            request)
+                    .result(Rehearsal.class);
+            screen.answer(rehearsal, RehearsalText.lines(rehearsal, !usual.isEmpty(), screen.ink()));
+            return code(rehearsal);
         }
     }
 
@@ -109,5 +139,17 @@ final class RehearseCommand implements Callable<Integer> {
                             + ", not '" + at + "'",
                     e);
         }
+    }
+
+    private static int code(Rehearsal rehearsal) {
+        return switch (rehearsal.end()) {
+            case DONE, NOTHING_TO_DO -> 0;
+            case DONE_IN_PART -> FailureKind.DONE_IN_PART.exitCode();
+            case NEEDS_ATTENTION -> FailureKind.WAITING_FOR_DECISION.exitCode();
+            default ->
+                rehearsal.failure() == null
+                        ? FailureKind.RUNTIME.exitCode()
+                        : rehearsal.failure().kind().exitCode();
+        };
     }
 }

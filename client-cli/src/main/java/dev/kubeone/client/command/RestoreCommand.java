@@ -4,8 +4,8 @@ import dev.kubeone.client.backup.BackupImport;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
-import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
@@ -61,10 +61,10 @@ final class RestoreCommand extends OneOffCommand {
     }
 
     @Override
-    ManifestFile load(ManifestOption option, ConsoleContext around) {
-        var loaded = super.load(option, around);
+    ManifestFile load(ManifestOption option, ConsoleContext console) {
+        var loaded = super.load(option, console);
         if (!file.isEmpty()) {
-            var archived = key.archive(file, around).backup();
+            var archived = key.archive(file, console).backup();
             if (!archived.cluster().equals(loaded.manifest().name())) {
                 throw new OperatorException(
                         FailureKind.REFUSED_BY_GUARD,
@@ -81,8 +81,8 @@ final class RestoreCommand extends OneOffCommand {
     @Override
     int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
         if (!file.isEmpty()) {
-            root().around().err().println("Importing " + file);
-            new BackupImport(server, root().around()).run(key.archive(file, root().around()));
+            root().console().err().println("Importing " + file);
+            new BackupImport(server, root().console()).run(key.archive(file, root().console()));
         }
         return super.carryOut(dialogue, screen, sealed, server);
     }
@@ -91,7 +91,7 @@ final class RestoreCommand extends OneOffCommand {
     RunOptions options() {
         var name = file.isEmpty()
                 ? backup
-                : key.archive(file, root().around()).backup().name();
+                : key.archive(file, root().console()).backup().name();
         return RunOptions.of(new RunKind.RestoreOptions(name, now()));
     }
 }

@@ -35,17 +35,17 @@ final class RolloutOptions {
 
     /** @param approval null to only plan */
     int start(RootCommand root, RunKind kind, RunOptions options, @Nullable Approval approval) {
-        var around = root.around();
-        var loaded = file.load(around);
+        var console = root.console();
+        var loaded = file.load(console);
         var fleet = loaded.fleet();
         loaded.clusters().stream()
-                .flatMap(manifest -> ReleaseWarnings.of(kind, manifest, around.clock()).stream())
+                .flatMap(manifest -> ReleaseWarnings.of(kind, manifest, console.clock()).stream())
                 .distinct()
-                .forEach(warning -> around.err().println("warning: " + warning));
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            loaded.clusters().forEach(manifest -> hostKeys.confirm(manifest, server.at(manifest.site()), around));
+                .forEach(warning -> console.err().println("warning: " + warning));
+        try (var server = root.connect(Purpose.WORK)) {
+            loaded.clusters().forEach(manifest -> hostKeys.confirm(manifest, server.at(manifest.site()), console));
             var waves = fleet.waves().stream()
-                    .map(wave -> wave.map(member -> loaded.sealed(member, server, around)))
+                    .map(wave -> wave.map(member -> loaded.sealed(member, server, console)))
                     .toList();
             var request = new FleetRequest(
                     fleet.name(),
@@ -54,7 +54,7 @@ final class RolloutOptions {
                     options,
                     approval == null,
                     approval != null && approval.approved,
-                    around.who(),
+                    console.who(),
                     waves);
             return new RolloutDialogue(
                             output.screen(root),

@@ -1,10 +1,12 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.compat.Dialect;
-import dev.kubeone.client.console.Colors;
 import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.server.Server;
 import dev.kubeone.client.server.ServerAccess;
 import dev.kubeone.client.server.ServerFlags;
+import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.client.text.CommandHints;
 import dev.kubeone.workflows.contract.StartCommand;
 import java.util.List;
@@ -41,7 +43,7 @@ public final class RootCommand implements Runnable {
     public static final String NAME = "kubeone-client";
 
     private final Dialect dialect;
-    private final ConsoleContext around;
+    private final ConsoleContext console;
     private final ServerAccess servers;
 
     @Spec
@@ -117,19 +119,19 @@ public final class RootCommand implements Runnable {
         json
     }
 
-    RootCommand(Dialect dialect, ConsoleContext around, ServerAccess servers) {
+    RootCommand(Dialect dialect, ConsoleContext console, ServerAccess servers) {
         this.dialect = dialect;
-        this.around = around;
+        this.console = console;
         this.servers = servers;
     }
 
     @Override
     public void run() {
         if (dialect == Dialect.KUBEONE) {
-            spec.commandLine().usage(around.out());
+            spec.commandLine().usage(console.out());
             return;
         }
-        spec.commandLine().usage(around.err());
+        spec.commandLine().usage(console.err());
         throw new ParameterException(spec.commandLine(), "missing command");
     }
 
@@ -141,20 +143,16 @@ public final class RootCommand implements Runnable {
         return verbose;
     }
 
-    ConsoleContext around() {
-        return around;
+    ConsoleContext console() {
+        return console;
     }
 
-    ServerAccess servers() {
-        return servers;
-    }
-
-    ServerFlags flags() {
-        return new ServerFlags(address, namespace, profile);
+    Server connect(Purpose purpose) {
+        return servers.open(new ServerFlags(address, namespace, profile), purpose);
     }
 
     Colors ink() {
-        return Colors.of(around, noColor);
+        return Colors.of(console, noColor);
     }
 
     /** Returns hints that repeat the parsed command's arguments and its server. */
@@ -169,9 +167,9 @@ public final class RootCommand implements Runnable {
                 .flatMap(List::stream)
                 .toList();
         return new CommandHints(
-                parsed == null ? StartCommand.UNKNOWN : ParsedCommand.of(parsed, dialect, around.directory()),
+                parsed == null ? StartCommand.UNKNOWN : ParsedCommand.of(parsed, dialect, console.directory()),
                 server,
-                around.directory());
+                console.directory());
     }
 
     boolean debug() {

@@ -101,17 +101,17 @@ final class ScheduleCommand implements Runnable {
             OutputOption output,
             ToIntBiFunction<ScheduleDialogue, RunRequest> action) {
         var kinds = fix.kinds("none");
-        var file = manifest.load(root.around());
-        file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            hostKeys.confirm(file.manifest(), server, root.around());
-            var sealed = manifest.sealed(file, server, root.around());
+        var file = manifest.load(root.console());
+        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
+        try (var server = root.connect(Purpose.WORK)) {
+            hostKeys.confirm(file.manifest(), server, root.console());
+            var sealed = manifest.sealed(file, server, root.console());
             var run = new RunRequest(
                     sealed.manifest(),
                     sealed.files(),
                     true,
                     false,
-                    "schedule of " + root.around().who(),
+                    "schedule of " + root.console().who(),
                     RunOptions.NONE.withFix(kinds));
             return action.applyAsInt(new ScheduleDialogue(output.screen(root), server), run);
         }
@@ -187,11 +187,11 @@ final class ScheduleCommand implements Runnable {
     }
 
     private String note(String what, String reason) {
-        return what + " by " + root.around().who() + (reason.isEmpty() ? "" : ": " + reason);
+        return what + " by " + root.console().who() + (reason.isEmpty() ? "" : ": " + reason);
     }
 
     private int with(OutputOption output, ToIntFunction<ScheduleDialogue> action) {
-        try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
+        try (var server = root.connect(Purpose.LOOK)) {
             return action.applyAsInt(new ScheduleDialogue(output.screen(root), server));
         }
     }

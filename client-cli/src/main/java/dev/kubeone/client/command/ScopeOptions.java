@@ -54,13 +54,13 @@ final class ScopeOptions {
                     "omit the flag, and afterward run sudo crictl rmi --prune on each host (package cri-tools)");
         }
         if (forceUpgrade) {
-            root.around()
+            root.console()
                     .err()
                     .println("warning: --force-upgrade is not needed: changed settings are applied at any version, "
                             + "and certificates are renewed 30 days before they expire");
         }
         if (forceInstall) {
-            root.around()
+            root.console()
                     .err()
                     .println("warning: --force-install is not needed: packages are set to the manifest's versions");
         }

@@ -40,7 +40,7 @@ final class SetMaxUnavailableCommand implements Callable<Integer> {
     public Integer call() {
         var root = set.root();
         var name = cluster.name();
-        try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
+        try (var server = root.connect(Purpose.LOOK)) {
             return new DecisionDialogue(output.screen(root)).setMaxUnavailable(name, limit, reason, server);
         }
     }

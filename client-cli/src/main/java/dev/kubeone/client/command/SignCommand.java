@@ -1,8 +1,21 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.SignDialogue;
+import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.dialogue.UnsignedRequest;
+import dev.kubeone.client.run.RunDescription;
+import dev.kubeone.client.run.Schedules;
+import dev.kubeone.client.run.UnsignedRuns;
 import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.terminal.Question;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.workflows.schedules.StoredSchedule;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,9 +62,91 @@ final class SignCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var name = cluster.isEmpty() ? "" : ClusterName.checked(cluster);
-        try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
-            var dialogue = new SignDialogue(output.screen(root), server, name, showManifest);
-            return dryRun ? dialogue.show() : dialogue.sign(approved);
+        try (var server = root.connect(Purpose.LOOK)) {
+            var candidates = candidates(name, new UnsignedRuns(server), new Schedules(server));
+            if (dryRun) {
+                screen().answer(requests(candidates), lines(candidates));
+                return 0;
+            }
+            return sign(candidates);
         }
+    }
+
+    /** @param sign signs the request and returns the message to print */
+    private record Candidate(UnsignedRequest request, Supplier<String> sign) {}
+
+    private int sign(List<Candidate> candidates) {
+        screen().say(lines(candidates));
+        if (!candidates.isEmpty() && !approved && !confirmed()) {
+            screen().say("Nothing was signed.");
+            return FailureKind.CANCELLED.exitCode();
+        }
+        candidates.forEach(each -> screen().say(each.request().cluster() + ": "
+                + each.request().kind() + ": " + each.sign().get()));
+        screen().answer(requests(candidates), List.of());
+        return 0;
+    }
+
+    private boolean confirmed() {
+        if (!root.console().inputIsTerminal()) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "confirm signing",
+                    "",
+                    "standard input is not a terminal, so nothing was signed",
+                    "review the list above, then add -y");
+        }
+        return Question.confirmed(root.console(), "Sign these with your key? Only 'yes' is accepted: ", "yes");
+    }
+
+    /**
+     * Runs are signed first. A worker verifies their signatures immediately, so a rejected key is never used for a
+     * schedule.
+     */
+    private List<Candidate> candidates(String name, UnsignedRuns runs, Schedules schedules) {
+        return Stream.concat(
+                        runs.list(name).stream().map(run -> candidate(runs, run)),
+                        schedules.needingSignature(name).stream().map(schedule -> candidate(schedules, schedule)))
+                .toList();
+    }
+
+    private Candidate candidate(UnsignedRuns runs, RunDescription run) {
+        var start = runs.start(run);
+        var request = start.input(RunRequest.class);
+        var verb = start.type().replace("Workflow", "").toLowerCase(Locale.ROOT);
+        return new Candidate(
+                UnsignedRequest.of("run", verb + (request.autoApprove() ? " -y" : ""), request, run.startedAtMs()),
+                () -> runs.sign(run, root.console().who()).message());
+    }
+
+    private Candidate candidate(Schedules schedules, StoredSchedule schedule) {
+        var request = UnsignedRequest.of(
+                "schedule",
+                "reconcile " + schedule.rhythm(),
+                schedule.request().orElseThrow().run(),
+                schedule.manifestTime().toEpochMilli());
+        return new Candidate(request, () -> {
+            var attention = schedules.sign(schedule).attention();
+            return attention.isEmpty()
+                    ? "signed; a worker verifies the signature at the next firing"
+                    : "signed, but " + attention;
+        });
+    }
+
+    private static List<UnsignedRequest> requests(List<Candidate> candidates) {
+        return candidates.stream().map(Candidate::request).toList();
+    }
+
+    private List<String> lines(List<Candidate> candidates) {
+        return candidates.isEmpty()
+                ? List.of(
+                        "No schedule or open run" + (cluster.isEmpty() ? "" : " of " + cluster) + " needs a signature.")
+                : requests(candidates).stream()
+                        .flatMap(request -> request.lines(showManifest).stream())
+                        .toList();
+    }
+
+    private Screen screen() {
+        return output.screen(root);
     }
 }

@@ -6,10 +6,10 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.OwnAddress;
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
-import dev.kubeone.client.manifest.ManifestFile;
-import dev.kubeone.client.manifest.ManifestSource;
-import dev.kubeone.client.manifest.SingleNodeManifest;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.manifests.loading.ManifestFile;
+import dev.kubeone.manifests.loading.ManifestSource;
+import dev.kubeone.manifests.loading.SingleNodeManifest;
 import dev.kubeone.manifests.reading.SingleNode;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -91,20 +91,20 @@ final class SingleNodeCommand extends ConvergeCommand {
     }
 
     @Override
-    ManifestFile load(ManifestOption manifest, ConsoleContext around) {
+    ManifestFile load(ManifestOption manifest, ConsoleContext console) {
         var node = new SingleNode(address.isEmpty() ? OwnAddress.find() : address, apiEndpoint);
-        var credentials = manifest.credentials(around);
+        var credentials = manifest.credentials(console);
         var file = manifest.file();
         var source = new SingleNodeManifest(
-                ManifestSource.of(file, around.directory()).with(credentials), node);
-        if (file.equals(DEFAULT_FILE) && !Files.exists(around.directory().resolve(file))) {
+                ManifestSource.of(file, console.directory()).with(credentials), node);
+        if (file.equals(DEFAULT_FILE) && !Files.exists(console.directory().resolve(file))) {
             return source.generate(
                     version.isEmpty() ? KubernetesReleases.bundled().defaultVersion() : version);
         }
         if (!version.isEmpty()) {
-            around.err().println("warning: --kubernetes-version is ignored because " + file + " exists");
+            console.err().println("warning: --kubernetes-version is ignored because " + file + " exists");
         }
-        return source.load().withCredentials(credentials, around);
+        return source.load().withCredentials(credentials, console.caller());
     }
 
     @Override

@@ -5,10 +5,10 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.dialogue.ReleaseWarnings;
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
-import dev.kubeone.client.manifest.CredentialCheck;
-import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.manifests.loading.CredentialCheck;
+import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import java.util.concurrent.Callable;
@@ -58,8 +58,8 @@ abstract class StartRunCommand implements Callable<Integer> {
         return RunOptions.NONE;
     }
 
-    ManifestFile load(ManifestOption option, ConsoleContext around) {
-        return option.load(around);
+    ManifestFile load(ManifestOption option, ConsoleContext console) {
+        return option.load(console);
     }
 
     /** Rejects invalid flag combinations before the server is contacted. */
@@ -70,23 +70,23 @@ abstract class StartRunCommand implements Callable<Integer> {
         var root = root();
         var screen = timings.applyTo(output.screen(root));
         check();
-        var file = load(manifest, root.around());
+        var file = load(manifest, root.console());
         if (kind().appliesManifest()) {
             CredentialCheck.requireLongLived(file);
         }
-        file.warnings().forEach(warning -> root.around().err().println("warning: " + warning));
-        ReleaseWarnings.of(kind(), file.manifest(), root.around().clock())
-                .forEach(warning -> root.around().err().println("warning: " + warning));
+        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
+        ReleaseWarnings.of(kind(), file.manifest(), root.console().clock())
+                .forEach(warning -> root.console().err().println("warning: " + warning));
         var dialogue = new RunDialogue(kind(), screen, approved(), detach, options());
         if (root.dialect() == Dialect.KUBEONE && !kind().isOneOff()) {
             dialogue.acceptYes();
         }
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            hostKeys.confirm(file.manifest(), server, root.around());
+        try (var server = root.connect(Purpose.WORK)) {
+            hostKeys.confirm(file.manifest(), server, root.console());
             return carryOut(
                     dialogue,
                     screen,
-                    manifest.sealed(file, server, root.around()),
+                    manifest.sealed(file, server, root.console()),
                     server.at(file.manifest().site()));
         }
     }

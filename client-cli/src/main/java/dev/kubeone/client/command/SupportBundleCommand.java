@@ -73,22 +73,22 @@ final class SupportBundleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var around = root.around();
+        var console = root.console();
         var screen = output.screen(root);
-        var loaded = manifest.load(around);
+        var loaded = manifest.load(console);
         var selected = selected(loaded.manifest());
         var name = file.isEmpty()
                 ? loaded.manifest().name() + "-support-"
-                        + TIME.format(around.clock().instant()) + ".zip"
+                        + TIME.format(console.clock().instant()) + ".zip"
                 : file;
-        try (var server = root.servers().open(root.flags(), Purpose.WORK)) {
-            hostKeys.confirm(loaded.manifest(), server, around);
-            var sealed = manifest.sealed(loaded, server, around);
+        try (var server = root.connect(Purpose.WORK)) {
+            hostKeys.confirm(loaded.manifest(), server, console);
+            var sealed = manifest.sealed(loaded, server, console);
             var bundle = new SupportBundle(
                     server,
-                    new RunRequest(sealed.manifest(), sealed.files(), false, true, around.who(), RunOptions.NONE));
+                    new RunRequest(sealed.manifest(), sealed.files(), false, true, console.who(), RunOptions.NONE));
             var files = BundleArchive.write(
-                    around.directory().resolve(name),
+                    console.directory().resolve(name),
                     () -> bundle.collect(run, selected)
                             .and(SupportFiles.of("version.txt", ProductVersion.text() + "\n")));
             screen.answer(

@@ -1,8 +1,13 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.access.Browser;
+import dev.kubeone.client.access.HttpListener;
 import dev.kubeone.client.access.ListenAddress;
-import dev.kubeone.client.dialogue.UiDialogue;
 import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.workflows.contract.Names;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.concurrent.Callable;
@@ -49,19 +54,56 @@ final class UiCommand implements Callable<Integer> {
         var address = port == null ? null : ListenAddress.parse("--port", "127.0.0.1:" + port);
         var name = name();
         String page;
-        try (var server = root.servers().open(root.flags(), Purpose.LOOK)) {
-            page = UiDialogue.page(server, name);
+        try (var server = root.connect(Purpose.LOOK)) {
+            page = page(server, name);
         }
-        var dialogue = new UiDialogue(root.around(), !noBrowser);
-        return address == null ? dialogue.show(page) : dialogue.redirect(page, address);
+
+        return address == null ? show(page) : redirect(page, address);
     }
 
     private String name() {
         var name = manifest.name(cluster);
         var hasManifest =
-                manifest.given() || Files.exists(root.around().directory().resolve(ClusterOption.DEFAULT));
+                manifest.given() || Files.exists(root.console().directory().resolve(ClusterOption.DEFAULT));
         return name.isEmpty() && hasManifest
-                ? manifest.read(root.around()).manifest().name()
+                ? manifest.read(root.console()).manifest().name()
                 : name;
+    }
+
+    /**
+     * Returns the page that lists a cluster's runs.
+     *
+     * @param cluster "" for all workflows
+     */
+    private static String page(Server server, String cluster) {
+        var query = cluster.isEmpty() ? "" : "WorkflowId=\"" + Names.clusterWorkflow(cluster) + "\"";
+        return server.listLink(query)
+                .orElseThrow(() -> new OperatorException(
+                        FailureKind.USAGE,
+                        "find the Web UI",
+                        server.address(),
+                        server.complete() ? "its address is unknown" : "the in-memory test server has none",
+                        server.complete()
+                                ? "set KUBEONE_WEB_UI, for example to https://temporal.example.com"
+                                : "install the temporal CLI, then run: kubeone-client local stop"));
+    }
+
+    private int show(String page) {
+        root.console().out().println(page);
+        if (!noBrowser) {
+            Browser.open(page, root.console());
+        }
+        return 0;
+    }
+
+    /** Also redirects requests from a local address to the page, until the process is interrupted. */
+    private int redirect(String page, ListenAddress address) throws IOException {
+        try (var socket = address.bind()) {
+            root.console().err().println(address.url(socket) + " redirects to the Web UI until you press Ctrl-C.");
+            show(page);
+            HttpListener.serve(
+                    socket, (request, client) -> HttpListener.respond(client, "302 Found", page, "Location: " + page));
+        }
+        return 0;
     }
 }

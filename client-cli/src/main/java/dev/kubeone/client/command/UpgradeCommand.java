@@ -23,7 +23,7 @@ final class UpgradeCommand extends ConvergeCommand {
     void check() {
         super.check();
         if (force) {
-            root().around().err().println("warning: --force is not needed: everything that differs is updated");
+            root().console().err().println("warning: --force is not needed: everything that differs is updated");
         }
     }
 }

@@ -13,15 +13,15 @@ final class UsageReport implements IParameterExceptionHandler {
     /** With the kubeone launcher, {@code local} installs a cluster and has no subcommands. */
     private static final Pattern LOCAL_MODE = Pattern.compile("kubeone local ((status|start|stop|logs)\\b.*)");
 
-    private final ConsoleContext around;
+    private final ConsoleContext console;
 
-    UsageReport(ConsoleContext around) {
-        this.around = around;
+    UsageReport(ConsoleContext console) {
+        this.console = console;
     }
 
     @Override
     public int handleParseException(ParameterException problem, String[] arguments) {
-        var err = around.err();
+        var err = console.err();
         err.println("error: " + problem.getMessage());
         var command = problem.getCommandLine();
         var suggestions = problem instanceof UnmatchedArgumentException unmatched

@@ -1,6 +1,15 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.ValidateDialogue;
+import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.manifests.gaps.Gaps;
+import dev.kubeone.manifests.reading.Problem;
+import dev.kubeone.manifests.reading.ReadResult;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.manifest.MissingPodNetwork;
+import dev.kubeone.model.manifest.ReleaseSupport;
+import dev.kubeone.model.plan.Count;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +31,48 @@ final class ValidateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return new ValidateDialogue(output.screen(root))
-                .run(manifest.file(), manifest.terraform(root.around()), manifest.credentials(root.around()));
+        var file = manifest.file();
+        var reading = manifest.source(root.console()).read();
+        var good = reading.problems().isEmpty();
+
+        var document = new ValidationDocument(file, good, reading.problems(), warnings(file, reading));
+        screen().answer(document, lines(document));
+        return good ? 0 : FailureKind.MANIFEST.exitCode();
+    }
+
+    /** The JSON and YAML form of the result. */
+    record ValidationDocument(String file, boolean valid, List<Problem> problems, List<String> warnings) {
+        ValidationDocument {
+            problems = List.copyOf(problems);
+            warnings = List.copyOf(warnings);
+        }
+    }
+
+    /** Includes the warnings that a plan would show for unsupported fields. */
+    private List<String> warnings(String file, ReadResult reading) {
+        var warnings = new ArrayList<>(reading.warnings());
+        if (reading.good()) {
+            Gaps.askedBy(reading.manifest()).forEach(gap -> warnings.add(file + ": " + gap.sentence()));
+            MissingPodNetwork.warning(reading.manifest()).ifPresent(warning -> warnings.add(file + ": " + warning));
+            ReleaseSupport.warnings(reading.manifest(), root.console().clock())
+                    .forEach(warning -> warnings.add(file + ": " + warning));
+        }
+        return warnings;
+    }
+
+    private List<String> lines(ValidationDocument document) {
+        var lines = new ArrayList<String>();
+        document.problems().forEach(problem -> lines.add(screen().ink().bad("problem: ") + problem.text()));
+        document.warnings().forEach(warning -> lines.add(screen().ink().attention("warning: ") + warning));
+        lines.add(
+                document.valid()
+                        ? document.file() + " is valid"
+                        : document.file() + " has "
+                                + Count.of(document.problems().size(), "problem"));
+        return lines;
+    }
+
+    private Screen screen() {
+        return output.screen(root);
     }
 }

@@ -23,18 +23,18 @@ public final class MessageStreams {
     private MessageStreams() {}
 
     /** With {@code --log-format json}, writes messages and progress to standard error as JSON lines. */
-    public static ConsoleContext formatted(ConsoleContext around, String... arguments) {
+    public static ConsoleContext formatted(ConsoleContext console, String... arguments) {
         var words = List.of(arguments);
         if (!String.join("\0", words).matches("(?s)(.*\0)?(-[vdy]*l[=\0]?|--log-format[=\0])json(\0.*)?")) {
-            return around;
+            return console;
         }
         var progress = words.stream().anyMatch(PROGRESS.asMatchPredicate())
                 && words.stream().noneMatch(word -> word.matches("-o.*|--output(=.*)?|-h|--help"));
-        return with(around, progress ? log(around) : around.out(), log(around), false);
+        return with(console, progress ? log(console) : console.out(), log(console), false);
     }
 
-    private static PrintStream log(ConsoleContext around) {
-        return new PrintStream(new JsonLog(around.err(), around.clock()), false, UTF_8);
+    private static PrintStream log(ConsoleContext console) {
+        return new PrintStream(new JsonLog(console.err(), console.clock()), false, UTF_8);
     }
 
     /**
@@ -42,27 +42,28 @@ public final class MessageStreams {
      *
      * @param home the installation directory
      */
-    public static ConsoleContext locatingClient(ConsoleContext around, Path home, String... arguments) {
+    public static ConsoleContext locatingClient(ConsoleContext console, Path home, String... arguments) {
         var name = Dialect.CLIENT.executable();
-        var found = Arrays.stream(around.environment("PATH").split(File.pathSeparator, -1))
+        var found = Arrays.stream(console.environment("PATH").split(File.pathSeparator, -1))
                 .anyMatch(directory -> new File(directory, name).canExecute());
         if (found) {
-            return around;
+            return console;
         }
         var path = home.resolve("bin").resolve(name).toString();
-        var out = Arrays.stream(arguments).anyMatch(DATA::contains) ? around.out() : new ClientPath(around.out(), path);
-        return with(around, out, new ClientPath(around.err(), path), around.outputIsTerminal());
+        var out =
+                Arrays.stream(arguments).anyMatch(DATA::contains) ? console.out() : new ClientPath(console.out(), path);
+        return with(console, out, new ClientPath(console.err(), path), console.outputIsTerminal());
     }
 
-    private static ConsoleContext with(ConsoleContext around, PrintStream out, PrintStream err, boolean terminal) {
+    private static ConsoleContext with(ConsoleContext console, PrintStream out, PrintStream err, boolean terminal) {
         return new ConsoleContext(
                 out,
                 err,
-                around.in(),
-                around.inputIsTerminal(),
+                console.in(),
+                console.inputIsTerminal(),
                 terminal,
-                around.environment(),
-                around.directory(),
-                around.clock());
+                console.environment(),
+                console.directory(),
+                console.clock());
     }
 }

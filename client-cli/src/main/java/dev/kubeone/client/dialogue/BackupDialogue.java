@@ -4,10 +4,10 @@ import dev.kubeone.client.backup.ArchiveFile;
 import dev.kubeone.client.backup.BackupDownload;
 import dev.kubeone.client.backup.BackupImport;
 import dev.kubeone.client.backup.BackupKeyFile;
-import dev.kubeone.client.console.Question;
 import dev.kubeone.client.run.BackupRequests;
 import dev.kubeone.client.run.WorkerKeys;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.client.terminal.Question;
 import dev.kubeone.client.text.BackupText;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupAnswer;
@@ -120,7 +120,7 @@ public final class BackupDialogue {
         var named = file.isEmpty()
                 ? cluster + "-" + backup.name() + (backup.full() ? BackupArchive.EXTENSION : ".db")
                 : file;
-        var target = new BackupDownload.Target(screen.around(), named);
+        var target = new BackupDownload.Target(screen.console(), named);
         new BackupDownload(requests).backup(backup, target);
         if (target.standardOutput()) {
             return 0;
@@ -134,13 +134,13 @@ public final class BackupDialogue {
     public int snapshot(KubeOneCluster manifest, String file) {
         // Fails quickly if there is no worker, whereas a snapshot may take minutes.
         WorkerKeys.ask(server);
-        var saved = new BackupDownload(requests).snapshot(manifest, new BackupDownload.Target(screen.around(), file));
+        var saved = new BackupDownload(requests).snapshot(manifest, new BackupDownload.Target(screen.console(), file));
         notice("Saved a snapshot with " + saved.detail() + ". It is not encrypted, and contains all Secrets.");
         return 0;
     }
 
     public int importFile(ArchiveFile archive) {
-        var imported = new BackupImport(server, screen.around()).run(archive);
+        var imported = new BackupImport(server, screen.console()).run(archive);
         var backup = imported.backup();
         return answer(
                 imported,
@@ -150,7 +150,7 @@ public final class BackupDialogue {
 
     public int delete(String cluster, String name, boolean confirmed) {
         var backup = find(cluster, name);
-        if (!confirmed && !screen.around().inputIsTerminal()) {
+        if (!confirmed && !screen.console().inputIsTerminal()) {
             throw new OperatorException(
                     FailureKind.USAGE,
                     "delete the backup",
@@ -159,7 +159,7 @@ public final class BackupDialogue {
                     "add --auto-approve");
         }
         var question = "Delete backup " + backup.name() + " of " + cluster + "? Type yes: ";
-        if (!confirmed && !Question.confirmed(screen.around(), question, "yes")) {
+        if (!confirmed && !Question.confirmed(screen.console(), question, "yes")) {
             screen.say("Nothing was deleted.");
             return FailureKind.CANCELLED.exitCode();
         }
@@ -198,6 +198,6 @@ public final class BackupDialogue {
     }
 
     private void notice(String line) {
-        screen.around().err().println(line);
+        screen.console().err().println(line);
     }
 }

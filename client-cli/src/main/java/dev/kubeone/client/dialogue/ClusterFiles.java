@@ -45,7 +45,7 @@ public record ClusterFiles(Optional<Path> kubeconfig, Optional<Path> backup) {
     /** Warns that the files are not written because of a flag. */
     public void reportSkipped(Screen screen, String flag) {
         Stream.concat(kubeconfig.stream(), backup.stream())
-                .forEach(file -> screen.around().err().println("warning: " + file + " is not written with " + flag));
+                .forEach(file -> screen.console().err().println("warning: " + file + " is not written with " + flag));
     }
 
     /** Writes the files if the run has finished. Otherwise, existing files remain unchanged. */

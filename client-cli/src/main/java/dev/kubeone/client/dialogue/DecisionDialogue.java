@@ -18,7 +18,7 @@ public final class DecisionDialogue {
     public int setMaxUnavailable(String cluster, String limit, String reason, Server server) {
         var runs = new Runs(server);
         var answer = runs.decisions(runs.find(cluster, ""))
-                .setMaxUnavailable(new LimitRequest(limit, screen.around().who(), reason));
+                .setMaxUnavailable(new LimitRequest(limit, screen.console().who(), reason));
         screen.answer(answer, List.of(cluster + ": " + answer.message()));
         return 0;
     }
@@ -28,7 +28,7 @@ public final class DecisionDialogue {
      * @param stepId the step, or "" to let the run select it
      */
     public int run(String verb, String cluster, String stepId, String reason, Server server) {
-        var request = new DecisionRequest(stepId, screen.around().who(), reason);
+        var request = new DecisionRequest(stepId, screen.console().who(), reason);
         var runs = new Runs(server);
         var answer = runs.decisions(runs.find(cluster, "")).decide(verb, request);
         screen.answer(answer, List.of(cluster + ": " + answer.message()));

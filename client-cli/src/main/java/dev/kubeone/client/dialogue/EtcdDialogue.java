@@ -98,6 +98,6 @@ public final class EtcdDialogue {
     }
 
     private void warn(String text) {
-        screen.around().err().println("warning: " + text);
+        screen.console().err().println("warning: " + text);
     }
 }

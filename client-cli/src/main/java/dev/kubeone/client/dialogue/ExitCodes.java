@@ -3,6 +3,7 @@ package dev.kubeone.client.dialogue;
 import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.ServerState;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.health.Health;
 import dev.kubeone.model.run.RunStatus;
 
 /** Maps run states to exit codes. The exit codes of failures are defined in {@link FailureKind}. */
@@ -44,5 +45,14 @@ public final class ExitCodes {
         return status.failure() == null
                 ? otherwise.exitCode()
                 : status.failure().kind().exitCode();
+    }
+
+    /** Returns 0 if everything is healthy, 10 if anything is unhealthy, and otherwise 14. */
+    public static int of(Health health) {
+        return switch (health) {
+            case HEALTHY -> 0;
+            case UNHEALTHY -> FailureKind.RUNTIME.exitCode();
+            case UNKNOWN -> FailureKind.HOST_UNREACHABLE.exitCode();
+        };
     }
 }

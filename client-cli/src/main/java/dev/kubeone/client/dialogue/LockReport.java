@@ -3,11 +3,11 @@ package dev.kubeone.client.dialogue;
 import dev.kubeone.client.run.RunDescription;
 import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.Runs;
+import dev.kubeone.client.run.Words;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.Durations;
 import dev.kubeone.client.text.StatusText;
 import dev.kubeone.client.text.UtcTime;
-import dev.kubeone.client.text.Words;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
@@ -29,7 +29,7 @@ final class LockReport {
         }
         screen.hints()
                 .complete(lines(cluster, description, snapshot.answer(), link, screen.nowMs()))
-                .forEach(screen.around().err()::println);
+                .forEach(screen.console().err()::println);
         return FailureKind.HELD_BY_ANOTHER_RUN.exitCode();
     }
 

@@ -28,7 +28,7 @@ public final class MachinesDialogue {
     public int change(Server server, Change change, String name, int replicas) {
         var answer = new MachineRequests(server).ask(cluster, change, name, replicas);
         if (change == Change.SCALE) {
-            screen.around()
+            screen.console()
                     .err()
                     .println(
                             "The next apply restores the replica count from the manifest. Update dynamicWorkers[].replicas too.");

@@ -1,13 +1,14 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.run.RunDescription;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.run.TemporalRun;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.client.text.Forecast;
 import dev.kubeone.client.text.PlanText;
 import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.client.watch.PlainView;
+import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -44,7 +45,7 @@ public final class PlanDialogue {
                         file.files(),
                         false,
                         true,
-                        screen.around().who(),
+                        screen.console().who(),
                         options.withAllDifferences(differences)),
                 server);
     }
@@ -63,7 +64,7 @@ public final class PlanDialogue {
                 differences
                         ? PlanText.withDifferences(plan.get(), screen.ink(), screen.all())
                         : PlanText.lines(plan.get(), screen.ink(), screen.all()));
-        runs.forecast(plan.get().cluster()).whole(plan.get()).ifPresent(lines::add);
+        Forecast.by(runs.earlier(plan.get().cluster())).whole(plan.get()).ifPresent(lines::add);
         runs.atWork(plan.get().cluster()).map(this::atWork).ifPresent(lines::add);
         screen.answer(plan.get(), lines);
         if (!plan.get().findings().isEmpty()) {
@@ -75,7 +76,7 @@ public final class PlanDialogue {
     private Plan withReleaseWarnings(Plan plan, RunRequest request) {
         var warnings = new ArrayList<>(plan.warnings());
         warnings.addAll(
-                ReleaseWarnings.of(kind, request.manifest(), screen.around().clock()));
+                ReleaseWarnings.of(kind, request.manifest(), screen.console().clock()));
         return plan.toBuilder().warnings(warnings).build();
     }
 
@@ -90,7 +91,7 @@ public final class PlanDialogue {
     // Progress goes to standard error, so that standard output contains only the plan.
     private RunFollower follow(Server server, TemporalRun run) {
         return new RunFollower(
-                screen, server, run, new PlainView(screen.around().err()));
+                screen, server, run, new PlainView(screen.console().err()));
     }
 
     private static int blocked(RunStatus status) {

@@ -1,16 +1,16 @@
 package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.console.Pause;
-import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.run.ClusterHeldException;
 import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.Runs;
+import dev.kubeone.client.run.Words;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.FailureText;
 import dev.kubeone.client.text.UtcTime;
-import dev.kubeone.client.text.Words;
 import dev.kubeone.client.watch.Detach;
 import dev.kubeone.client.watch.PlainView;
+import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
@@ -50,7 +50,7 @@ public final class ReconcileRounds {
     public int untilInterrupted(ManifestFile file) {
         var goodbye = List.of("Stopped reconciling. If a run is in progress, it continues: kubeone-client watch "
                 + file.manifest().name());
-        return Detach.possibleDuring(goodbye, screen.around().err(), () -> {
+        return Detach.possibleDuring(goodbye, screen.console().err(), () -> {
             while (!Thread.currentThread().isInterrupted()) {
                 var begun = screen.nowMs();
                 var outcome = round(file);
@@ -63,7 +63,7 @@ public final class ReconcileRounds {
 
     private String round(ManifestFile file) {
         var request = new RunRequest(
-                file.manifest(), file.files(), true, false, screen.around().who(), options);
+                file.manifest(), file.files(), true, false, screen.console().who(), options);
         var runs = new Runs(server);
         try {
             var run = runs.run(runs.start(RunKind.RECONCILE, request));

@@ -1,15 +1,15 @@
 package dev.kubeone.client.dialogue;
 
 import dev.kubeone.client.console.Pause;
-import dev.kubeone.client.console.Question;
 import dev.kubeone.client.run.Rollout;
 import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.Runs;
+import dev.kubeone.client.run.Watch;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.client.terminal.Question;
 import dev.kubeone.client.text.RolloutText;
 import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.client.watch.Detach;
-import dev.kubeone.client.watch.Watch;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.fleet.ClusterProgress;
@@ -58,13 +58,13 @@ public final class RolloutDialogue {
             return exitCode(status);
         }
         return Detach.possibleDuring(
-                screen.hints().complete(comeBack()), screen.around().err(), () -> {
+                screen.hints().complete(comeBack()), screen.console().err(), () -> {
                     var status = until(
                             now -> !now.planHash().isEmpty() || now.state().waitsForPerson());
                     screen.say(RolloutText.plans(status.waves()));
                     if (status.state() == RunState.AWAITING_APPROVAL
                             && status.awaitedWave().isEmpty()
-                            && screen.around().inputIsTerminal()) {
+                            && screen.console().inputIsTerminal()) {
                         var confirmed = confirmed(status);
                         screen.say((confirmed
                                         ? approved(status)
@@ -82,7 +82,7 @@ public final class RolloutDialogue {
 
     public int watch() {
         return Detach.possibleDuring(
-                screen.hints().complete(comeBack()), screen.around().err(), this::follow);
+                screen.hints().complete(comeBack()), screen.console().err(), this::follow);
     }
 
     public int approve(boolean approved) {
@@ -92,7 +92,7 @@ public final class RolloutDialogue {
                     .filter(wave ->
                             status.awaitedWave().isEmpty() || wave.name().equals(status.awaitedWave()))
                     .toList()));
-            if (!approved && !screen.around().inputIsTerminal()) {
+            if (!approved && !screen.console().inputIsTerminal()) {
                 throw new OperatorException(
                         FailureKind.USAGE,
                         "prompt for approval",
@@ -143,18 +143,20 @@ public final class RolloutDialogue {
     }
 
     private DecisionRequest decision(String cluster, String reason) {
-        return new DecisionRequest(cluster, screen.around().who(), reason);
+        return new DecisionRequest(cluster, screen.console().who(), reason);
     }
 
     private Answer approved(RolloutStatus status) {
         return rollout.send(
-                "approve", new ApproveRequest(status.planHash(), screen.around().who(), status.awaitedWave()), status);
+                "approve",
+                new ApproveRequest(status.planHash(), screen.console().who(), status.awaitedWave()),
+                status);
     }
 
     private boolean confirmed(RolloutStatus status) {
         var what = status.awaitedWave().isEmpty() ? "these plans" : "wave " + status.awaitedWave();
         return Question.confirmed(
-                screen.around(), "Roll out " + what + " of " + status.fleet() + "? Only 'yes' is accepted: ", "yes");
+                screen.console(), "Roll out " + what + " of " + status.fleet() + "? Only 'yes' is accepted: ", "yes");
     }
 
     private int detached(RolloutStatus status) {

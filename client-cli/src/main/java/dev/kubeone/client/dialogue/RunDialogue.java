@@ -1,15 +1,16 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.client.manifest.ManifestFile;
 import dev.kubeone.client.run.ClusterHeldException;
 import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.run.TemporalRun;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.client.text.Forecast;
 import dev.kubeone.client.text.NextActions;
 import dev.kubeone.client.text.PlanText;
 import dev.kubeone.client.watch.Detach;
+import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.ApproveRequest;
@@ -55,7 +56,7 @@ public final class RunDialogue {
 
     /** Returns the exit code. */
     public int run(ManifestFile file, Server server) {
-        return approved || screen.around().inputIsTerminal() ? execute(file, server) : planOnly(file, server);
+        return approved || screen.console().inputIsTerminal() ? execute(file, server) : planOnly(file, server);
     }
 
     private int execute(ManifestFile file, Server server) {
@@ -102,7 +103,7 @@ public final class RunDialogue {
                 file.files(),
                 approved,
                 planOnly,
-                screen.around().who(),
+                screen.console().who(),
                 options);
     }
 
@@ -126,7 +127,7 @@ public final class RunDialogue {
         var snapshot = Detach.possibleDuring(
                 screen.hints()
                         .complete(approved ? NextActions.comeBack(cluster) : NextActions.comeBackAndApprove(cluster)),
-                screen.around().err(),
+                screen.console().err(),
                 () -> approval(runs, reference, run, follow));
         if (snapshot.status().filter(status -> status.state().over()).isPresent()
                 || snapshot.status().isEmpty()) {
@@ -136,13 +137,13 @@ public final class RunDialogue {
                 ? leave(server, reference, cluster, snapshot)
                 : Detach.possibleDuring(
                         screen.hints().complete(NextActions.comeBack(cluster)),
-                        screen.around().err(),
+                        screen.console().err(),
                         () -> report(server, follow, reference, cluster, toTheEnd(follow, runs, reference, run)));
     }
 
     private RunSnapshot toTheEnd(RunFollower follow, Runs runs, RunReference reference, TemporalRun run) {
         var snapshot = follow.toTheEnd(this::answered);
-        while (awaits(snapshot) && screen.around().inputIsTerminal()) {
+        while (awaits(snapshot) && screen.console().inputIsTerminal()) {
             approval(runs, reference, run, follow);
             snapshot = follow.toTheEnd(this::answered);
         }
@@ -186,7 +187,7 @@ public final class RunDialogue {
         try {
             runs.decisions(reference)
                     .approve(ApproveRequest.ofPlan(
-                            status.planHash(), screen.around().who()));
+                            status.planHash(), screen.console().who()));
             approvedHash = status.planHash();
         } catch (OperatorException refused) {
             if (refused.failure().kind() != FailureKind.REFUSED_BY_GUARD) {
@@ -205,15 +206,15 @@ public final class RunDialogue {
     private RunSnapshot giveUp(Runs runs, RunReference reference, RunFollower follow) {
         screen.say("The plan was not approved. Nothing was changed.");
         runs.decisions(reference)
-                .decide("cancel", new DecisionRequest("", screen.around().who(), "not approved"));
+                .decide("cancel", new DecisionRequest("", screen.console().who(), "not approved"));
         return follow.until(status -> false);
     }
 
     private boolean confirmed(RunStatus status) {
         screen.say(NextActions.change(status, screen.ink()));
         return yesSuffices
-                ? ApprovalQuestion.approvedWithYes(screen.around(), kind, status.cluster())
-                : ApprovalQuestion.approved(screen.around(), kind, status.cluster());
+                ? ApprovalQuestion.approvedWithYes(screen.console(), kind, status.cluster())
+                : ApprovalQuestion.approved(screen.console(), kind, status.cluster());
     }
 
     private void showPlan(Runs runs, TemporalRun run, RunFollower follow) {
@@ -221,7 +222,7 @@ public final class RunDialogue {
             screen.say(PlanText.lines(plan, screen.ink(), screen.all()));
             follow.planShown(plan);
             if (!plan.nothingToDo()) {
-                runs.forecast(plan.cluster()).whole(plan).ifPresent(screen::say);
+                Forecast.by(runs.earlier(plan.cluster())).whole(plan).ifPresent(screen::say);
             }
         });
     }

@@ -25,7 +25,7 @@ public record RunDocument(
         @Nullable RunDescription server,
         @Nullable Long secondsLeft) {
 
-    static RunDocument of(String cluster, RunSnapshot snapshot, String link) {
+    public static RunDocument of(String cluster, RunSnapshot snapshot, String link) {
         return new RunDocument(
                 cluster,
                 snapshot.status().map(RunStatus::percent).orElse(0),
@@ -36,7 +36,7 @@ public record RunDocument(
                 null);
     }
 
-    RunDocument leaving(OptionalLong millis) {
+    public RunDocument leaving(OptionalLong millis) {
         var seconds = millis.isEmpty() ? null : Long.valueOf(Math.round(millis.getAsLong() / 1000.0));
         return new RunDocument(cluster, percent, link, silence, run, server, seconds);
     }

@@ -3,11 +3,11 @@ package dev.kubeone.client.dialogue;
 import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.RunSource;
+import dev.kubeone.client.run.Watch;
+import dev.kubeone.client.run.WatchView;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.NextActions;
 import dev.kubeone.client.text.SummaryText;
-import dev.kubeone.client.watch.Watch;
-import dev.kubeone.client.watch.WatchView;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.model.run.RunState;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * Follows a run until it finishes and reports the result. If the run needs an operator, prints the available commands;
  * it then keeps following on a terminal, and returns otherwise.
  */
-final class RunFollower {
+public final class RunFollower {
     private boolean suggestsNext = true;
     private final Screen screen;
     private final Server server;
@@ -32,16 +32,16 @@ final class RunFollower {
     private String advised = "";
     private boolean blockersShown;
 
-    RunFollower(Screen screen, Server server, RunSource source) {
+    public RunFollower(Screen screen, Server server, RunSource source) {
         this(screen, server, source, screen.view());
     }
 
-    RunFollower(Screen screen, Server server, RunSource source, WatchView view) {
+    public RunFollower(Screen screen, Server server, RunSource source, WatchView view) {
         this.screen = screen;
         this.server = server;
         this.source = source;
         this.view = view;
-        this.watch = new Watch(source, view, screen.around().clock(), () -> server.restartDeadWorker(view::end));
+        this.watch = new Watch(source, view, screen.console().clock(), () -> server.restartDeadWorker(view::end));
     }
 
     /** Polls until the condition is met or the run finishes. Later output appears below the progress display. */
@@ -75,7 +75,7 @@ final class RunFollower {
      *
      * @param known matches the waiting states that the caller handles
      */
-    RunSnapshot toTheEnd(Predicate<RunStatus> known) {
+    public RunSnapshot toTheEnd(Predicate<RunStatus> known) {
         while (true) {
             var snapshot = until(next -> waits(next) && !known.test(next));
             var status = snapshot.answer();
@@ -93,11 +93,11 @@ final class RunFollower {
     }
 
     /** Reports the last snapshot and returns the exit code. */
-    int report(RunReference run, String cluster, RunSnapshot snapshot) {
+    public int report(RunReference run, String cluster, RunSnapshot snapshot) {
         var link = server.link(run.workflowId(), run.runId()).orElse("");
         screen.answer(RunDocument.of(cluster, snapshot, link), lines(snapshot, link));
         if (snapshot.status().isEmpty()) {
-            screen.around().err().println("error: " + cluster + ": " + snapshot.silence());
+            screen.console().err().println("error: " + cluster + ": " + snapshot.silence());
         }
         return ExitCodes.of(snapshot);
     }

@@ -28,13 +28,13 @@ public final class ScheduleDialogue {
     }
 
     public int create(RunRequest run, ScheduleTimes times) {
-        return show(schedules.create(run, times, screen.around().clock().instant()));
+        return show(schedules.create(run, times, screen.console().clock().instant()));
     }
 
     /** @param options returns the new options for the stored ones */
     public int update(RunRequest run, UnaryOperator<RunOptions> options, ScheduleTimes times) {
         return show(
-                schedules.update(run, options, times, screen.around().clock().instant()));
+                schedules.update(run, options, times, screen.console().clock().instant()));
     }
 
     public int show(String cluster) {
@@ -73,7 +73,7 @@ public final class ScheduleDialogue {
     }
 
     private void warn(String text) {
-        screen.around().err().println("warning: " + text);
+        screen.console().err().println("warning: " + text);
     }
 
     public int list() {

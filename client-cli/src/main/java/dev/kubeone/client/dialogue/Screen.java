@@ -1,14 +1,14 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.client.console.Colors;
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.client.console.TerminalSize;
 import dev.kubeone.client.output.DataWriter;
 import dev.kubeone.client.output.OutputFormat;
+import dev.kubeone.client.run.WatchView;
+import dev.kubeone.client.terminal.Colors;
+import dev.kubeone.client.terminal.TerminalSize;
 import dev.kubeone.client.text.CommandHints;
 import dev.kubeone.client.watch.LiveView;
 import dev.kubeone.client.watch.PlainView;
-import dev.kubeone.client.watch.WatchView;
 import dev.kubeone.workflows.contract.StartCommand;
 import java.io.PrintStream;
 import java.util.List;
@@ -22,22 +22,22 @@ import java.util.List;
  * @param hints completes the commands in messages
  */
 public record Screen(
-        ConsoleContext around, Colors ink, OutputFormat format, boolean all, boolean timings, CommandHints hints) {
-    public Screen(ConsoleContext around, Colors ink, OutputFormat format) {
-        this(around, ink, format, false, false, CommandHints.NONE);
+        ConsoleContext console, Colors ink, OutputFormat format, boolean all, boolean timings, CommandHints hints) {
+    public Screen(ConsoleContext console, Colors ink, OutputFormat format) {
+        this(console, ink, format, false, false, CommandHints.NONE);
     }
 
     /** Returns a copy that lists every host if {@code everyHost} is true. */
     public Screen naming(boolean everyHost) {
-        return new Screen(around, ink, format, all || everyHost, timings, hints);
+        return new Screen(console, ink, format, all || everyHost, timings, hints);
     }
 
     public Screen withTimings(boolean enabled) {
-        return new Screen(around, ink, format, all, enabled, hints);
+        return new Screen(console, ink, format, all, enabled, hints);
     }
 
     public Screen with(CommandHints others) {
-        return new Screen(around, ink, format, all, timings, others);
+        return new Screen(console, ink, format, all, timings, others);
     }
 
     /** Returns a copy whose hints repeat the command that started a run. */
@@ -51,7 +51,7 @@ public record Screen(
 
     /** Returns the stream for human-readable messages. */
     public PrintStream talk() {
-        return document() ? around.err() : around.out();
+        return document() ? console.err() : console.out();
     }
 
     public void say(String line) {
@@ -65,7 +65,7 @@ public record Screen(
     /** Prints the result: {@code data} as JSON or YAML, or {@code lines} as text. */
     public void answer(Object data, List<String> lines) {
         if (document()) {
-            around.out().println(DataWriter.write(data, format, hints::complete));
+            console.out().println(DataWriter.write(data, format, hints::complete));
         } else {
             say(lines);
         }
@@ -74,15 +74,15 @@ public record Screen(
     /** Returns whether lines can be updated in place. */
     public boolean live() {
         return !document()
-                && around.outputIsTerminal()
-                && !around.environment("TERM").equals("dumb");
+                && console.outputIsTerminal()
+                && !console.environment("TERM").equals("dumb");
     }
 
     public WatchView view() {
-        return live() ? new LiveView(around.out(), ink, TerminalSize.ask()) : new PlainView(talk());
+        return live() ? new LiveView(console.out(), ink, TerminalSize.ask()) : new PlainView(talk());
     }
 
     public long nowMs() {
-        return around.clock().millis();
+        return console.clock().millis();
     }
 }

@@ -1,8 +1,8 @@
 package dev.kubeone.client.dialogue;
 
-import dev.kubeone.client.console.Question;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.client.terminal.Question;
 import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
@@ -39,11 +39,11 @@ final class Takeover {
         }
         screen.say(cluster + " is locked by another run: " + description.summary() + ", started by "
                 + description.requestedBy() + " (run " + description.runId() + ")");
-        if (!agreed && !Question.confirmed(screen.around(), question(), "yes")) {
+        if (!agreed && !Question.confirmed(screen.console(), question(), "yes")) {
             return false;
         }
         if (status.filter(now -> now.state() == RunState.CANCELLING).isEmpty()) {
-            var why = new DecisionRequest("", screen.around().who(), "the cluster is being reset");
+            var why = new DecisionRequest("", screen.console().who(), "the cluster is being reset");
             screen.say("Cancellation requested: "
                     + runs.decisions(reference).decide("cancel", why).message());
         }

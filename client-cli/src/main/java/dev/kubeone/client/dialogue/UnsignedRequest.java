@@ -1,7 +1,7 @@
 package dev.kubeone.client.dialogue;
 
+import dev.kubeone.client.run.Words;
 import dev.kubeone.client.text.UtcTime;
-import dev.kubeone.client.text.Words;
 import dev.kubeone.manifests.writing.ManifestWriter;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.RunRequest;
@@ -33,7 +33,7 @@ public record UnsignedRequest(
         hosts = List.copyOf(hosts);
     }
 
-    static UnsignedRequest of(String kind, String action, RunRequest run, long createdAtMs) {
+    public static UnsignedRequest of(String kind, String action, RunRequest run, long createdAtMs) {
         var manifest = run.manifest();
         return new UnsignedRequest(
                 kind,
@@ -65,7 +65,7 @@ public record UnsignedRequest(
     }
 
     /** Replaces control characters, so that an unsigned request cannot hide part of its content. */
-    List<String> lines(boolean withManifest) {
+    public List<String> lines(boolean withManifest) {
         var lines = new ArrayList<String>();
         lines.add(cluster + ": " + kind + ": " + action);
         lines.add("  created: " + UtcTime.text(createdAtMs) + ", requested by " + requestedBy + " (unverified)");

@@ -1,4 +1,4 @@
-/** The logic of commands after argument parsing: requests to the server, prompts and output. */
+/** The prompts and output that several commands share. */
 @NullMarked
 package dev.kubeone.client.dialogue;
 

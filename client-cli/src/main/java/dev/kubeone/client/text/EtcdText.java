@@ -1,6 +1,6 @@
 package dev.kubeone.client.text;
 
-import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.model.etcd.EtcdAlarm;
 import dev.kubeone.model.etcd.EtcdSpace;
 import dev.kubeone.model.etcd.EtcdStatus;

@@ -1,5 +1,8 @@
 package dev.kubeone.client.text;
 
+import dev.kubeone.client.run.Retry;
+import dev.kubeone.client.run.RunDescription;
+import dev.kubeone.client.run.Words;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.run.Decision;
 import dev.kubeone.model.run.RunStatus;
@@ -69,5 +72,21 @@ public final class HistoryText {
 
     private static String failure(RunStatus status) {
         return status.failure() == null ? "" : ": " + FailureText.of(status.failure(), status.state());
+    }
+
+    /** @param first the heading of the first column, "RUN" or "CLUSTER" */
+    public static List<String> table(List<RunDescription> runs, String first, long nowMs) {
+        var table = new Table(first, "STATE", "STARTED", "DURATION", "USER", "SUMMARY");
+        for (var run : runs) {
+            var end = run.closedAtMs() == 0 ? nowMs : run.closedAtMs();
+            table.row(
+                    first.equals("RUN") ? run.runId() : run.cluster(),
+                    run.stateText(),
+                    UtcTime.text(run.startedAtMs()),
+                    Durations.text(end - run.startedAtMs()),
+                    run.requestedBy(),
+                    run.summary());
+        }
+        return table.lines();
     }
 }

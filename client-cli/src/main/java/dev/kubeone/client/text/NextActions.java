@@ -1,6 +1,6 @@
 package dev.kubeone.client.text;
 
-import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.model.run.HookSteps;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;

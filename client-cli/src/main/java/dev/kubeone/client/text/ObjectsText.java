@@ -1,6 +1,6 @@
 package dev.kubeone.client.text;
 
-import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Difference;

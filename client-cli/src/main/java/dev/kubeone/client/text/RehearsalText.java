@@ -1,6 +1,7 @@
 package dev.kubeone.client.text;
 
-import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.run.Words;
+import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.model.rehearsal.Rehearsal;
 import dev.kubeone.model.rehearsal.Rehearsal.Question;
 import dev.kubeone.model.rehearsal.Rehearsal.Wait;

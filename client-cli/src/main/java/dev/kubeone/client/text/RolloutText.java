@@ -1,5 +1,6 @@
 package dev.kubeone.client.text;
 
+import dev.kubeone.client.run.Words;
 import dev.kubeone.model.fleet.ClusterProgress;
 import dev.kubeone.model.fleet.ClusterProgress.State;
 import dev.kubeone.model.fleet.RolloutStatus;

@@ -1,6 +1,7 @@
 package dev.kubeone.client.text;
 
-import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.run.Words;
+import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;

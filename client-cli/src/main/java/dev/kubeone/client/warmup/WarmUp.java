@@ -3,7 +3,7 @@ package dev.kubeone.client.warmup;
 import dev.kubeone.client.command.Program;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.local.ServerDiscovery;
-import dev.kubeone.client.server.Logging;
+import dev.kubeone.client.output.Logging;
 import dev.kubeone.sealing.WorkerKey;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -65,7 +65,7 @@ public final class WarmUp {
     private String run(String... command) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var around = new ConsoleContext(
+        var console = new ConsoleContext(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 new BufferedReader(Reader.nullReader()),
@@ -74,7 +74,7 @@ public final class WarmUp {
                 Map.of("TEMPORAL_ADDRESS", address, "XDG_STATE_HOME", folder.toString(), "HOME", folder.toString()),
                 folder,
                 Clock.systemUTC());
-        var code = Program.run(command, around, new ServerDiscovery(around));
+        var code = Program.run(command, console, new ServerDiscovery(console));
         if (code != 0) {
             throw new IllegalStateException(String.join(" ", command) + " exited with code " + code + ": "
                     + err.toString(StandardCharsets.UTF_8));

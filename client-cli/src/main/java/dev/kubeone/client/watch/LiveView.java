@@ -1,11 +1,12 @@
 package dev.kubeone.client.watch;
 
-import dev.kubeone.client.console.Colors;
-import dev.kubeone.client.console.TerminalSize;
+import dev.kubeone.client.run.WatchView;
+import dev.kubeone.client.run.Words;
+import dev.kubeone.client.terminal.Colors;
+import dev.kubeone.client.terminal.TerminalSize;
 import dev.kubeone.client.text.Durations;
 import dev.kubeone.client.text.HostRow;
 import dev.kubeone.client.text.StatusText;
-import dev.kubeone.client.text.Words;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.model.run.StepStatus;

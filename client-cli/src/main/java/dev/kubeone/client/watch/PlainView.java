@@ -1,8 +1,9 @@
 package dev.kubeone.client.watch;
 
+import dev.kubeone.client.run.WatchView;
+import dev.kubeone.client.run.Words;
 import dev.kubeone.client.text.Durations;
 import dev.kubeone.client.text.StatusText;
-import dev.kubeone.client.text.Words;
 import dev.kubeone.model.run.Decision;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;

@@ -1,4 +1,4 @@
-/** Follows a run until it finishes or needs an operator. */
+/** Displays the progress of a run. */
 @NullMarked
 package dev.kubeone.client.watch;
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.client.Samples;
-import dev.kubeone.client.manifest.ManifestSource;
 import dev.kubeone.client.run.PkiArchive;
+import dev.kubeone.manifests.loading.ManifestSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

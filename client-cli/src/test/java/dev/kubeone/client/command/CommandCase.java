@@ -171,13 +171,13 @@ abstract class CommandCase {
     }
 
     final int run(String... arguments) {
-        var code = Program.run(arguments, around(), (flags, purpose) -> server());
+        var code = Program.run(arguments, console(), (flags, purpose) -> server());
         // Surefire records this output, which helps diagnose an unexpected exit code.
         System.out.println(String.join(" ", arguments) + " → " + code + "\n" + out() + err());
         return code;
     }
 
-    final ConsoleContext around() {
+    final ConsoleContext console() {
         return new ConsoleContext(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),

@@ -403,7 +403,7 @@ final class ConfigCommandsTest {
     }
 
     private int run(String... arguments) {
-        var around = new ConsoleContext(
+        var console = new ConsoleContext(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 new BufferedReader(new StringReader("")),
@@ -412,7 +412,7 @@ final class ConfigCommandsTest {
                 Map.of(),
                 folder,
                 Clock.systemUTC());
-        var code = Program.run(arguments, around, (flags, purpose) -> {
+        var code = Program.run(arguments, console, (flags, purpose) -> {
             throw new AssertionError("no server is asked");
         });
         System.out.println(String.join(" ", arguments) + " → " + code + "\n" + out() + err());

@@ -3,8 +3,8 @@ package dev.kubeone.client.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
-import dev.kubeone.client.manifest.ManifestSource;
 import dev.kubeone.client.run.Runs;
+import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;

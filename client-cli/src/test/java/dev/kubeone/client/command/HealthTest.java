@@ -56,7 +56,7 @@ final class HealthTest extends CommandCase {
 
         Program.run(
                 new String[] {"status", "-m", "kubeone.yaml"},
-                around(),
+                console(),
                 (flags, purpose) -> server().inLocalMode(beforePrinting -> {}));
         run("status", "-m", "kubeone.yaml");
 

@@ -12,7 +12,7 @@ import picocli.CommandLine;
 final class HelpTest extends CommandCase {
     @Test
     void everyCommandHasHelp() {
-        var program = Program.line(around(), (flags, purpose) -> {
+        var program = Program.line(console(), (flags, purpose) -> {
             throw new AssertionError("help must not contact a server");
         });
         var text = new StringBuilder(program.getUsageMessage());
@@ -25,7 +25,7 @@ final class HelpTest extends CommandCase {
 
     @Test
     void theFirstLineOfEveryCommandsDescriptionIsOneWholeSentence() {
-        var root = Program.line(around(), (flags, purpose) -> {
+        var root = Program.line(console(), (flags, purpose) -> {
             throw new AssertionError("help must not contact a server");
         });
 
@@ -39,7 +39,7 @@ final class HelpTest extends CommandCase {
 
     @Test
     void everyCommandHasAnExampleThatParses() {
-        var root = Program.line(around(), (flags, purpose) -> {
+        var root = Program.line(console(), (flags, purpose) -> {
             throw new AssertionError("help must not contact a server");
         });
 

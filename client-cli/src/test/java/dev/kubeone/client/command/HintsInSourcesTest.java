@@ -33,8 +33,16 @@ final class HintsInSourcesTest {
     @Test
     void everyHintNamesACommandAndItsFlags() throws IOException {
         var hints = new ArrayList<String>();
-        for (var module :
-                List.of("activities", "catalog", "client-cli", "manifests", "model", "steps", "worker", "workflows")) {
+        for (var module : List.of(
+                "activities",
+                "catalog",
+                "client",
+                "client-cli",
+                "manifests",
+                "model",
+                "steps",
+                "worker",
+                "workflows")) {
             try (var files = Files.walk(Path.of("..", module, "src", "main"))) {
                 for (var file : files.filter(each -> each.toString().matches(".*[.](java|sh)"))
                         .toList()) {

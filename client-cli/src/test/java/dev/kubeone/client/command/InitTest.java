@@ -188,7 +188,7 @@ final class InitTest {
     }
 
     private int run(String input, String... arguments) {
-        var around = new ConsoleContext(
+        var console = new ConsoleContext(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 new BufferedReader(new StringReader(input)),
@@ -197,7 +197,7 @@ final class InitTest {
                 Map.of(),
                 folder,
                 Clock.systemUTC());
-        var code = Program.run(arguments, around, (flags, purpose) -> {
+        var code = Program.run(arguments, console, (flags, purpose) -> {
             throw new AssertionError("no server is asked");
         });
         System.out.println(String.join(" ", arguments) + " → " + code + "\n" + out() + err());

@@ -7,19 +7,14 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.client.dialogue.DiffDialogue;
-import dev.kubeone.client.dialogue.HistoryDialogue;
-import dev.kubeone.client.dialogue.ListDialogue;
-import dev.kubeone.client.dialogue.MirrorImagesDialogue;
 import dev.kubeone.client.dialogue.RunDocument;
 import dev.kubeone.client.dialogue.UnsignedRequest;
-import dev.kubeone.client.dialogue.ValidateDialogue;
 import dev.kubeone.client.local.LocalStatus;
-import dev.kubeone.client.manifest.ListedAddon;
 import dev.kubeone.client.run.BackupScheduleView;
 import dev.kubeone.client.run.ScheduleView;
 import dev.kubeone.client.text.ListedMember;
 import dev.kubeone.manifests.images.ClusterImage;
+import dev.kubeone.manifests.loading.ListedAddon;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.etcd.Defragmented;
 import dev.kubeone.model.etcd.Disarmed;
@@ -60,24 +55,24 @@ final class InterfaceInventoryTest {
             entry("backup", Backup.class),
             entry("backup-schedule", BackupScheduleView.class),
             entry("certificates", CertificateList.class),
-            entry("cluster", ListDialogue.ListedCluster.class),
-            entry("diff", DiffDialogue.DifferencesDocument.class),
+            entry("cluster", ListCommand.ListedCluster.class),
+            entry("diff", ConfigDiffCommand.DifferencesDocument.class),
             entry("etcd-defragment", Defragmented.class),
             entry("etcd-disarm", Disarmed.class),
             entry("etcd-member", ListedMember.class),
             entry("etcd-status", EtcdStatus.class),
             entry("health", ClusterHealth.class),
-            entry("history", HistoryDialogue.HistoryDocument.class),
+            entry("history", HistoryCommand.HistoryDocument.class),
             entry("image", ClusterImage.class),
             entry("local", LocalStatus.class),
             entry("machine-deployment", MachinesAnswer.Deployment.class),
-            entry("mirrored-image", MirrorImagesDialogue.Mirrored.class),
+            entry("mirrored-image", MirrorImagesCommand.Mirrored.class),
             entry("plan", Plan.class),
             entry("rehearsal", Rehearsal.class),
             entry("run", RunDocument.class),
             entry("schedule", ScheduleView.class),
             entry("unsigned", UnsignedRequest.class),
-            entry("validation", ValidateDialogue.ValidationDocument.class));
+            entry("validation", ValidateCommand.ValidationDocument.class));
 
     private final Set<String> current = new TreeSet<>();
 

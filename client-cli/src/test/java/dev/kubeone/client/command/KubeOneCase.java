@@ -20,7 +20,8 @@ abstract class KubeOneCase extends CommandCase {
     final int run(Dialect dialect, String line) {
         forget();
         var words = line.isEmpty() ? new String[0] : line.split(" ", -1);
-        var code = Program.run(dialect, words, MessageStreams.formatted(around(), words), (flags, purpose) -> server());
+        var code =
+                Program.run(dialect, words, MessageStreams.formatted(console(), words), (flags, purpose) -> server());
         // Surefire records this output, which helps diagnose an unexpected exit code.
         System.out.println(dialect.executable() + " " + line + " → " + code + "\n" + err());
         return code;

@@ -71,11 +71,11 @@ final class KubeOneOfflineTest extends KubeOneCase {
     @Test
     void hintsNameTheClientByItsPathIfItIsNotOnPath() throws IOException {
         var home = Path.of("/opt/my tools");
-        MessageStreams.locatingClient(around(), home, "apply").out().println("run: kubeone-client watch prod");
-        MessageStreams.locatingClient(around(), home, "config").out().println("value: kubeone-client watch");
+        MessageStreams.locatingClient(console(), home, "apply").out().println("run: kubeone-client watch prod");
+        MessageStreams.locatingClient(console(), home, "config").out().println("value: kubeone-client watch");
         assertThat(write("bin/kubeone-client", "").toFile().setExecutable(true)).isTrue();
         environment.put("PATH", folder.resolve("bin").toString());
-        MessageStreams.locatingClient(around(), home, "apply").out().println("run: kubeone-client watch prod");
+        MessageStreams.locatingClient(console(), home, "apply").out().println("run: kubeone-client watch prod");
 
         assertThat(out().lines())
                 .containsExactly(

@@ -7,9 +7,9 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.local.LocalMode;
 import dev.kubeone.client.local.Retention;
 import dev.kubeone.client.local.ServerDiscovery;
-import dev.kubeone.client.manifest.ManifestSource;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
+import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
@@ -58,30 +58,30 @@ final class LocalModeIT {
 
     @AfterEach
     void stop() {
-        LocalMode.of(around()).stop();
+        LocalMode.of(console()).stop();
     }
 
     @Test
     void theServerIsFoundAgainAndKeepsItsPortsAndRunsWhenItIsStartedAnew() {
         startWithoutWorker();
-        var first = LocalMode.of(around()).status();
+        var first = LocalMode.of(console()).status();
         assertThat(run("list")).isZero();
-        assertThat(LocalMode.of(around()).status()).isEqualTo(first);
+        assertThat(LocalMode.of(console()).status()).isEqualTo(first);
 
         assertThat(run("local", "stop")).isZero();
-        assertThat(LocalMode.of(around()).status().server().running()).isFalse();
+        assertThat(LocalMode.of(console()).status().server().running()).isFalse();
         forget();
 
         assertThat(run("list")).isZero();
         assertThat(out()).contains("prod", "open", "Install prod 1.34.4 on 1 control plane, 1 worker");
-        assertThat(LocalMode.of(around()).status().server().address())
+        assertThat(LocalMode.of(console()).status().server().address())
                 .isEqualTo(first.server().address());
     }
 
     @Test
     void aNamespaceThatDoesNotExistIsNeitherAMissingRunNorAMissingServer() {
         startWithoutWorker();
-        var address = LocalMode.of(around()).status().server().address();
+        var address = LocalMode.of(console()).status().server().address();
 
         assertThat(run("status", "prod", "--address", address, "--namespace", "platform"))
                 .isEqualTo(2);
@@ -124,7 +124,7 @@ final class LocalModeIT {
 
     @Test
     void finishedRunsAreKeptForMonthsAndTheNewestForever() throws Exception {
-        try (var server = LocalMode.of(around()).open(Purpose.LOOK)) {
+        try (var server = LocalMode.of(console()).open(Purpose.LOOK)) {
             var client = server.client();
             var namespace = client.getWorkflowServiceStubs()
                     .blockingStub()
@@ -200,7 +200,7 @@ final class LocalModeIT {
 
     private void startWithoutWorker() {
         var manifest = ManifestSource.of("kubeone.yaml", folder).load().manifest();
-        try (var server = LocalMode.of(around()).open(Purpose.LOOK)) {
+        try (var server = LocalMode.of(console()).open(Purpose.LOOK)) {
             new Runs(server)
                     .start(
                             dev.kubeone.model.plan.RunKind.INSTALL,
@@ -209,11 +209,11 @@ final class LocalModeIT {
     }
 
     private int run(String... arguments) {
-        var around = around();
-        return Program.run(arguments, around, new ServerDiscovery(around));
+        var console = console();
+        return Program.run(arguments, console, new ServerDiscovery(console));
     }
 
-    private ConsoleContext around() {
+    private ConsoleContext console() {
         return new ConsoleContext(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.local.LocalMode;
-import dev.kubeone.client.manifest.ManifestSource;
 import dev.kubeone.client.run.BackupSchedules;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.run.ScheduleTimes;
 import dev.kubeone.client.run.Schedules;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.model.backup.ScheduledBackup;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunOptions;
@@ -118,7 +118,7 @@ final class OtherHostsIT {
     void everyCommandRefusesWhatIsForTheOtherKind(String theirs, String ours) throws IOException {
         Files.writeString(folder.resolve("kubeone.yaml"), CommandCase.MANIFEST);
         Files.writeString(folder.resolve("nightly.yaml"), CommandCase.MANIFEST.replace("name: prod", "name: nightly"));
-        try (var server = LocalMode.of(around(theirs)).open(Purpose.LOOK)) {
+        try (var server = LocalMode.of(console(theirs)).open(Purpose.LOOK)) {
             create(server);
             var lists = List.of("list", "schedule list");
             Awaitility.await("the server to list the run and the schedule")
@@ -142,7 +142,7 @@ final class OtherHostsIT {
                     .doesNotContain("paused");
             assertThat(run(theirs, "backup schedule describe nightly")).startsWith("0 ");
         } finally {
-            LocalMode.of(around(theirs)).stop();
+            LocalMode.of(console(theirs)).stop();
         }
     }
 
@@ -177,15 +177,15 @@ final class OtherHostsIT {
     /** Returns the exit code, a space and the output. */
     private String run(String hosts, String line) {
         output.reset();
-        var around = around(hosts);
+        var console = console(hosts);
         var code = Program.run(
                 line.split(" "),
-                around,
-                (flags, purpose) -> LocalMode.of(around).open(Purpose.LOOK));
+                console,
+                (flags, purpose) -> LocalMode.of(console).open(Purpose.LOOK));
         return code + " " + output.toString(UTF_8);
     }
 
-    private ConsoleContext around(String hosts) {
+    private ConsoleContext console(String hosts) {
         var environment = Map.of(
                 "KUBEONE_HOSTS", hosts,
                 "XDG_STATE_HOME", folder.resolve("state").toString(),

@@ -76,10 +76,10 @@ final class ReleaseWarningsTest extends CommandCase {
 
     private int runAt(String instant, String command) {
         forget();
-        var usual = around();
+        var usual = console();
         var clock = Clock.offset(usual.clock(), Duration.between(usual.clock().instant(), Instant.parse(instant)));
-        var around = new ConsoleContext(
+        var console = new ConsoleContext(
                 usual.out(), usual.err(), usual.in(), false, false, usual.environment(), usual.directory(), clock);
-        return Program.run(command.split(" ", -1), around, (flags, purpose) -> server());
+        return Program.run(command.split(" ", -1), console, (flags, purpose) -> server());
     }
 }

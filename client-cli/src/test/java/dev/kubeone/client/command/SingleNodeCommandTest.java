@@ -53,7 +53,7 @@ final class SingleNodeCommandTest extends CommandCase {
         var words = Stream.concat(Stream.of("single-node", "-y", "--node-address", "192.0.2.5"), Stream.of(flags));
         return Program.run(
                 words.toArray(String[]::new),
-                around(),
+                console(),
                 (server, purpose) -> server().inLocalMode(beforePrinting -> {}));
     }
 }

@@ -113,7 +113,7 @@ final class TwentyStartsTest {
     private Said startUpgrade(String desk) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var around = new ConsoleContext(
+        var console = new ConsoleContext(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 new BufferedReader(new StringReader("")),
@@ -122,7 +122,7 @@ final class TwentyStartsTest {
                 Map.of("HOSTNAME", desk),
                 folder,
                 Clock.systemUTC());
-        var code = Program.run(new String[] {"start-upgrade", "-y", "--detach"}, around, (flags, purpose) -> server());
+        var code = Program.run(new String[] {"start-upgrade", "-y", "--detach"}, console, (flags, purpose) -> server());
         // Surefire records this output, which helps diagnose an unexpected exit code.
         System.out.println(desk + " → " + code + "\n" + out.toString(UTF_8) + err.toString(UTF_8));
         return new Said(desk, code, err.toString(UTF_8));

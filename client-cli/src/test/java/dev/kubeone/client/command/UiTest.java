@@ -49,7 +49,7 @@ final class UiTest extends CommandCase {
     void reportsAnUnknownAddress() {
         var server = new Server(temporal.getWorkflowClient(), "remote:7233", "", true, "", () -> {});
 
-        assertThat(Program.run(new String[] {"ui"}, around(), (flags, purpose) -> server))
+        assertThat(Program.run(new String[] {"ui"}, console(), (flags, purpose) -> server))
                 .isEqualTo(2);
         assertThat(err()).contains("KUBEONE_WEB_UI");
     }

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
-import dev.kubeone.client.console.Colors;
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.client.console.TerminalSize;
 import dev.kubeone.client.output.OutputFormat;
 import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.RunSource;
+import dev.kubeone.client.terminal.Colors;
+import dev.kubeone.client.terminal.TerminalSize;
 import dev.kubeone.client.watch.LiveView;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.run.RunState;
@@ -63,7 +63,7 @@ final class RunFollowerTest {
     }
 
     private RunFollower follow(RunStatus... looks) {
-        var around = new ConsoleContext(
+        var console = new ConsoleContext(
                 out,
                 out,
                 new BufferedReader(new StringReader("")),
@@ -72,7 +72,7 @@ final class RunFollowerTest {
                 Map.of(),
                 Path.of(""),
                 Clock.systemUTC());
-        var screen = new Screen(around, Colors.PLAIN, OutputFormat.text);
+        var screen = new Screen(console, Colors.PLAIN, OutputFormat.text);
         var view = new LiveView(out, Colors.PLAIN, new TerminalSize(24, 80));
         return new RunFollower(screen, null, new Told(new ArrayDeque<>(List.of(looks))), view);
     }

@@ -3,7 +3,7 @@ package dev.kubeone.client.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
-import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.plan.Blocker;

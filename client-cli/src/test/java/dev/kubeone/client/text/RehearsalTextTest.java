@@ -2,7 +2,7 @@ package dev.kubeone.client.text;
 
 import dev.kubeone.client.Golden;
 import dev.kubeone.client.SampleRehearsals;
-import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.terminal.Colors;
 import org.junit.jupiter.api.Test;
 
 final class RehearsalTextTest {

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Golden;
 import dev.kubeone.client.Samples;
-import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.run.Retry;
+import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.plan.PlanBuilder;

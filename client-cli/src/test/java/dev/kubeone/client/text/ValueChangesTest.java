@@ -2,7 +2,7 @@ package dev.kubeone.client.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.client.console.Colors;
+import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.model.plan.Difference;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Golden;
 import dev.kubeone.client.Samples;
-import dev.kubeone.client.console.Colors;
-import dev.kubeone.client.console.TerminalSize;
+import dev.kubeone.client.terminal.Colors;
+import dev.kubeone.client.terminal.TerminalSize;
 import dev.kubeone.model.run.RunState;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -7,6 +7,8 @@ import dev.kubeone.client.run.RunDescription;
 import dev.kubeone.client.run.RunSnapshot;
 import dev.kubeone.client.run.RunSource;
 import dev.kubeone.client.run.ServerState;
+import dev.kubeone.client.run.Watch;
+import dev.kubeone.client.run.WatchView;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;

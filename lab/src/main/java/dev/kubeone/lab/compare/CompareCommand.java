@@ -57,8 +57,8 @@ public final class CompareCommand {
                     + ". Pass all files of the upstream manifest: "
                     + String.join(" ", component.upstream().comparedWith()));
         }
-        var findings = Comparison.of(upstream, renderer.render(component), component.namespace());
-        return new Report(findings, component.upstream().differences());
+        var omissions = Comparison.of(upstream, renderer.render(component), component.namespace());
+        return new Report(omissions, component.upstream().differences());
     }
 
     private static Component component(String name) {

@@ -26,26 +26,26 @@ final class Comparison {
     private Comparison() {}
 
     /** @param namespace the default for objects without a namespace */
-    static List<Finding> of(List<KubeObject> upstream, List<KubeObject> ours, String namespace) {
+    static List<Omission> of(List<KubeObject> upstream, List<KubeObject> ours, String namespace) {
         var workloads = Workload.in(upstream, namespace);
         var pairs = Pairing.of(workloads, Workload.in(ours, namespace), SAME_WORKLOAD);
         var rbac = new RbacComparison(new Rbac(upstream, namespace), new Rbac(ours, namespace), workloads, pairs);
-        return Stream.concat(rbac.findings(), workloads.stream().flatMap(workload -> workload(workload, pairs)))
+        return Stream.concat(rbac.omissions(), workloads.stream().flatMap(workload -> workload(workload, pairs)))
                 .distinct()
                 .toList();
     }
 
-    private static Stream<Finding> workload(Workload upstream, Map<Workload, Workload> workloads) {
+    private static Stream<Omission> workload(Workload upstream, Map<Workload, Workload> workloads) {
         var ours = workloads.get(upstream);
         if (ours == null) {
-            return Stream.of(new Finding(upstream.place(), "workload"));
+            return Stream.of(new Omission(upstream.place(), "workload"));
         }
         var pairs = Pairing.of(upstream.containers(), ours.containers(), SAME_CONTAINER);
         return upstream.containers().stream().flatMap(container -> {
             var our = pairs.get(container);
             return our == null
-                    ? Stream.of(new Finding(upstream.place(), "container " + container.name()))
-                    : new ContainerComparison(upstream.place() + "/" + container.name(), container, our).findings();
+                    ? Stream.of(new Omission(upstream.place(), "container " + container.name()))
+                    : new ContainerComparison(upstream.place() + "/" + container.name(), container, our).omissions();
         });
     }
 }

@@ -11,64 +11,65 @@ record ContainerComparison(String place, Container upstream, Container ours) {
     /** Always reported with its value: each gate is a setting of its own. */
     private static final String FEATURE_GATES = "--feature-gates";
 
-    Stream<Finding> findings() {
+    Stream<Omission> omissions() {
         return Stream.of(
                         upstream.flags().entrySet().stream().flatMap(each -> flag(each.getKey(), each.getValue())),
                         upstream.variables().entrySet().stream()
                                 .flatMap(each -> variable(each.getKey(), each.getValue())),
                         variableSources(),
                         upstream.mounts().entrySet().stream().flatMap(each -> mount(each.getKey(), each.getValue())))
-                .flatMap(findings -> findings);
+                .flatMap(omissions -> omissions);
     }
 
-    private Stream<Finding> flag(String name, List<String> values) {
+    private Stream<Omission> flag(String name, List<String> values) {
         var ourValues = ours.flags().getOrDefault(name, List.of());
         if (ourValues.isEmpty() && !name.equals(FEATURE_GATES)) {
-            return Stream.of(new Finding(place, "flag " + name, "upstream: " + String.join(" ", values)));
+            return Stream.of(new Omission(place, "flag " + name, "upstream: " + String.join(" ", values)));
         }
         var detail = ourValues.isEmpty() ? "" : "ours: " + String.join(" ", ourValues);
         return values.stream()
                 .filter(value -> ourValues.stream().noneMatch(ourValue -> same(value, ourValue)))
-                .map(value -> new Finding(place, "flag " + name + "=" + value, detail));
+                .map(value -> new Omission(place, "flag " + name + "=" + value, detail));
     }
 
-    private Stream<Finding> variable(String name, String value) {
+    private Stream<Omission> variable(String name, String value) {
         if (upstream.passesAsFlag(name)) {
             return Stream.empty();
         }
         var ourValue = ours.variables().get(name);
         if (ourValue == null) {
-            return Stream.of(new Finding(place, "env " + name, "upstream: " + value));
+            return Stream.of(new Omission(place, "env " + name, "upstream: " + value));
         }
         return same(value, ourValue)
                 ? Stream.empty()
-                : Stream.of(new Finding(place, "env " + name + "=" + value, "ours: " + ourValue));
+                : Stream.of(new Omission(place, "env " + name + "=" + value, "ours: " + ourValue));
     }
 
-    private Stream<Finding> variableSources() {
+    private Stream<Omission> variableSources() {
         return upstream.variableSources().stream()
                 .filter(source -> !ours.variableSources().contains(source))
-                .map(source -> new Finding(place, "envFrom " + source));
+                .map(source -> new Omission(place, "envFrom " + source));
     }
 
-    private Stream<Finding> mount(String path, Container.Mount theirs) {
+    private Stream<Omission> mount(String path, Container.Mount theirs) {
         var what = "mount " + path;
         var our = ours.mountAt(path).orElse(null);
         if (our == null) {
-            return Stream.of(new Finding(place, what, theirs.hostPath().isEmpty() ? "" : "host: " + theirs.hostPath()));
+            return Stream.of(
+                    new Omission(place, what, theirs.hostPath().isEmpty() ? "" : "host: " + theirs.hostPath()));
         }
-        var findings = Stream.<Finding>builder();
+        var omissions = Stream.<Omission>builder();
         if (!theirs.hostPath().isEmpty() && !theirs.hostPath().equals(our.hostPath())) {
             var source = our.hostPath().isEmpty() ? "not a host path" : our.hostPath();
-            findings.add(new Finding(place, what + " from " + theirs.hostPath(), "ours: " + source));
+            omissions.add(new Omission(place, what + " from " + theirs.hostPath(), "ours: " + source));
         }
         if (!theirs.propagation().isEmpty() && !theirs.propagation().equals(our.propagation())) {
-            findings.add(new Finding(place, what + " " + theirs.propagation()));
+            omissions.add(new Omission(place, what + " " + theirs.propagation()));
         }
         if (our.readOnly() && !theirs.readOnly() && !theirs.hostPath().isEmpty()) {
-            findings.add(new Finding(place, what + " writable"));
+            omissions.add(new Omission(place, what + " writable"));
         }
-        return findings.build();
+        return omissions.build();
     }
 
     /** A value that upstream reads from a Secret or a ConfigMap is not known, so any value of ours matches it. */

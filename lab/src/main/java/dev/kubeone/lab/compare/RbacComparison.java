@@ -18,19 +18,19 @@ import java.util.stream.Stream;
  * @param pairs our workloads, keyed by upstream workload
  */
 record RbacComparison(Rbac upstream, Rbac ours, List<Workload> workloads, Map<Workload, Workload> pairs) {
-    Stream<Finding> findings() {
-        return upstream.subjects().stream().flatMap(this::findings);
+    Stream<Omission> omissions() {
+        return upstream.subjects().stream().flatMap(this::omissions);
     }
 
     /**
      * If we split an upstream account into several, each is reported separately as {@code ServiceAccount/theirs/ours}.
      */
-    private Stream<Finding> findings(Subject theirs) {
+    private Stream<Omission> omissions(Subject theirs) {
         var counterparts = counterparts(theirs).distinct().toList();
         return counterparts.stream().flatMap(our -> {
             var place = counterparts.size() == 1 ? theirs.place() : theirs.place() + "/" + our.name();
             return Stream.concat(permissions(theirs, our), externalRoles(theirs, our))
-                    .map(missing -> new Finding(place, missing));
+                    .map(missing -> new Omission(place, missing));
         });
     }
 
@@ -52,14 +52,14 @@ record RbacComparison(Rbac upstream, Rbac ours, List<Workload> workloads, Map<Wo
                 .collect(groupingBy(
                         Permission::target, TreeMap::new, mapping(Permission::verb, toCollection(TreeSet::new))));
         return verbsByTarget.entrySet().stream()
-                .map(each -> Finding.PERMISSION + String.join("+", each.getValue()) + " " + each.getKey());
+                .map(each -> Omission.PERMISSION + String.join("+", each.getValue()) + " " + each.getKey());
     }
 
     /** The rules of a role that upstream does not define are unknown, so we must bind the same role. */
     private Stream<String> externalRoles(Subject theirs, Subject our) {
         return upstream.grants(theirs).stream()
                 .filter(grant -> grant.external() && !ours.binds(our, grant.role(), ourNamespace(grant.namespace())))
-                .map(grant -> Finding.BINDING + grant.role());
+                .map(grant -> Omission.BINDING + grant.role());
     }
 
     /** Upstream's own namespace corresponds to the one that our workloads run in. */

@@ -4,9 +4,9 @@ import dev.kubeone.catalog.components.Upstream.Difference;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The findings of a comparison, checked against the differences that {@code component.yaml} records. */
-record Report(List<Finding> findings, List<Difference> recorded) {
-    /** Whether every finding is recorded and every recorded difference still occurs. */
+/** The omissions of a comparison, checked against the differences that {@code component.yaml} records. */
+record Report(List<Omission> omissions, List<Difference> recorded) {
+    /** Whether every omission is recorded and every recorded difference still occurs. */
     boolean passed() {
         return unexplained().isEmpty() && obsolete().isEmpty();
     }
@@ -19,7 +19,7 @@ record Report(List<Finding> findings, List<Difference> recorded) {
         lines.add("%d missing, %d accepted, %d obsolete"
                 .formatted(
                         unexplained().size(),
-                        findings.size() - unexplained().size(),
+                        omissions.size() - unexplained().size(),
                         obsolete().size()));
         return lines;
     }
@@ -27,9 +27,9 @@ record Report(List<Finding> findings, List<Difference> recorded) {
     private List<String> accepted() {
         var lines = new ArrayList<String>();
         for (var difference : recorded) {
-            var accepted = findings.stream()
-                    .filter(finding -> accepts(difference, finding))
-                    .map(Finding::line)
+            var accepted = omissions.stream()
+                    .filter(omission -> accepts(difference, omission))
+                    .map(Omission::line)
                     .toList();
             section(lines, difference.reason(), accepted);
         }
@@ -37,9 +37,9 @@ record Report(List<Finding> findings, List<Difference> recorded) {
     }
 
     private List<String> unexplained() {
-        return findings.stream()
-                .filter(finding -> recorded.stream().noneMatch(difference -> accepts(difference, finding)))
-                .map(Finding::line)
+        return omissions.stream()
+                .filter(omission -> recorded.stream().noneMatch(difference -> accepts(difference, omission)))
+                .map(Omission::line)
                 .toList();
     }
 
@@ -47,22 +47,23 @@ record Report(List<Finding> findings, List<Difference> recorded) {
     private List<String> obsolete() {
         var lines = new ArrayList<String>();
         for (var difference : recorded) {
-            var accepted = findings.stream()
-                    .filter(finding -> accepts(difference, finding))
+            var accepted = omissions.stream()
+                    .filter(omission -> accepts(difference, omission))
                     .toList();
             difference.missing().stream()
-                    .filter(item -> accepted.stream().noneMatch(finding -> finding.isNamedBy(item)))
+                    .filter(item -> accepted.stream().noneMatch(omission -> omission.isNamedBy(item)))
                     .forEach(item -> lines.add(String.join(", ", difference.in()) + ": " + item));
             difference.in().stream()
-                    .filter(place -> !accepted.isEmpty() && accepted.stream().noneMatch(finding -> finding.isIn(place)))
+                    .filter(place ->
+                            !accepted.isEmpty() && accepted.stream().noneMatch(omission -> omission.isIn(place)))
                     .forEach(place -> lines.add(place + ": " + String.join(", ", difference.missing())));
         }
         return lines;
     }
 
-    private static boolean accepts(Difference difference, Finding finding) {
-        return difference.missing().stream().anyMatch(finding::isNamedBy)
-                && difference.in().stream().anyMatch(finding::isIn);
+    private static boolean accepts(Difference difference, Omission omission) {
+        return difference.missing().stream().anyMatch(omission::isNamedBy)
+                && difference.in().stream().anyMatch(omission::isIn);
     }
 
     private static void section(List<String> lines, String heading, List<String> content) {

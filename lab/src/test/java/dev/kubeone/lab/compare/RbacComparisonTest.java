@@ -136,7 +136,7 @@ class RbacComparisonTest {
 
     private static List<String> lines(String upstream, String ours) {
         return Comparison.of(Manifests.parse(upstream), Manifests.parse(ours), "kube-system").stream()
-                .map(Finding::line)
+                .map(Omission::line)
                 .toList();
     }
 

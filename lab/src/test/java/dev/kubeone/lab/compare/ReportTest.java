@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** A comparison passes only if the recorded differences are exactly those that occur. */
 class ReportTest {
-    private static final List<Finding> VERBOSITY = List.of(new Finding("Deployment/app/main", "flag --v"));
+    private static final List<Omission> VERBOSITY = List.of(new Omission("Deployment/app/main", "flag --v"));
 
     @Test
     void aRecordedDifferenceIsShownWithItsReason() {
@@ -53,12 +53,12 @@ class ReportTest {
 
     @Test
     void allPermissionsOfASubjectCanBeAcceptedAtOnce() {
-        var findings = List.of(
-                new Finding("User/a", "permission get pods"),
-                new Finding("User/a", "binding Role/reader"),
-                new Finding("User/b", "permission get pods"));
+        var omissions = List.of(
+                new Omission("User/a", "permission get pods"),
+                new Omission("User/a", "binding Role/reader"),
+                new Omission("User/b", "permission get pods"));
 
-        assertThat(new Report(findings, recorded(List.of("User/a"), List.of("all permissions"))).lines())
+        assertThat(new Report(omissions, recorded(List.of("User/a"), List.of("all permissions"))).lines())
                 .endsWith("  User/b: permission get pods", "1 missing, 2 accepted, 0 obsolete");
     }
 

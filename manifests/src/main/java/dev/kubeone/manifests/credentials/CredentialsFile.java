@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.credentials;
 
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.DisplayValue;
-import dev.kubeone.manifests.schema.Findings;
 import dev.kubeone.manifests.schema.Scalars;
 import dev.kubeone.manifests.schema.Suggestions;
 import dev.kubeone.manifests.schema.YamlPath;
@@ -26,29 +26,30 @@ public final class CredentialsFile {
 
     private CredentialsFile() {}
 
-    /** Returns the values by name, or empty after reporting errors to {@code findings}. */
-    public static Optional<Map<String, String>> read(String text, Findings findings) {
-        Findings parsing = new Findings();
+    /** Returns the values by name, or empty after reporting errors to {@code diagnostics}. */
+    public static Optional<Map<String, String>> read(String text, Diagnostics diagnostics) {
+        Diagnostics parsing = new Diagnostics();
         Optional<Node> root = YamlTree.parse(text, parsing);
         if (root.map(Scalars::isNull)
                 .orElseGet(() -> parsing.problems().get(0).message().equals(YamlTree.EMPTY))) {
             return Optional.of(Map.of());
         }
         // Do not use the parser's message, which can quote secret values.
-        parsing.problems().forEach(problem -> findings.problem("", "has invalid YAML at line " + problem.line(), ""));
-        return root.flatMap(node -> values(node, findings));
+        parsing.problems()
+                .forEach(problem -> diagnostics.problem("", "has invalid YAML at line " + problem.line(), ""));
+        return root.flatMap(node -> values(node, diagnostics));
     }
 
     /** Like {@link #read}, for a two-level mapping such as {@link #ADDON_PARAMETERS}. */
-    public static Optional<Map<String, Map<String, String>>> readNested(String text, Findings findings) {
-        Optional<Node> root = YamlTree.parse(text, new Findings());
+    public static Optional<Map<String, Map<String, String>>> readNested(String text, Diagnostics diagnostics) {
+        Optional<Node> root = YamlTree.parse(text, new Diagnostics());
         if (root.isEmpty() || !(root.get() instanceof MappingNode mapping)) {
-            findings.problem("", "is not a YAML mapping of names to mappings", "");
+            diagnostics.problem("", "is not a YAML mapping of names to mappings", "");
             return Optional.empty();
         }
         Map<String, Map<String, String>> nested = new TreeMap<>();
         for (NodeTuple tuple : mapping.getValue()) {
-            Optional<Map<String, String>> below = values(tuple.getValueNode(), findings);
+            Optional<Map<String, String>> below = values(tuple.getValueNode(), diagnostics);
             if (below.isEmpty() || !(tuple.getKeyNode() instanceof ScalarNode key)) {
                 return Optional.empty();
             }
@@ -57,33 +58,33 @@ public final class CredentialsFile {
         return Optional.of(nested);
     }
 
-    private static Optional<Map<String, String>> values(Node root, Findings findings) {
+    private static Optional<Map<String, String>> values(Node root, Diagnostics diagnostics) {
         if (!(root instanceof MappingNode mapping)) {
-            findings.problem(YamlPath.ROOT, root, "expected a mapping of names to strings", "");
+            diagnostics.problem(YamlPath.ROOT, root, "expected a mapping of names to strings", "");
             return Optional.empty();
         }
         Map<String, String> values = new TreeMap<>();
         boolean good = true;
         for (NodeTuple tuple : mapping.getValue()) {
-            good &= value(tuple, values, findings);
+            good &= value(tuple, values, diagnostics);
         }
         return good ? Optional.of(values) : Optional.empty();
     }
 
-    private static boolean value(NodeTuple tuple, Map<String, String> values, Findings findings) {
+    private static boolean value(NodeTuple tuple, Map<String, String> values, Diagnostics diagnostics) {
         if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-            findings.problem(YamlPath.ROOT, tuple.getKeyNode(), "expected a string key", "");
+            diagnostics.problem(YamlPath.ROOT, tuple.getKeyNode(), "expected a string key", "");
             return false;
         }
         YamlPath path = YamlPath.ROOT.child(key.getValue());
         if (!(tuple.getValueNode() instanceof ScalarNode value)) {
             String hint = "Write a nested configuration as a block string that starts with " + key.getValue() + ": |";
-            findings.problem(path, tuple.getValueNode(), "expected a string", hint);
+            diagnostics.problem(path, tuple.getValueNode(), "expected a string", hint);
             return false;
         }
         String text = Scalars.isNull(value) ? "" : value.getValue();
         if (values.putIfAbsent(key.getValue(), text) != null) {
-            findings.problem(path, key, "is a duplicate key", "Remove one of the entries");
+            diagnostics.problem(path, key, "is a duplicate key", "Remove one of the entries");
             return false;
         }
         return true;

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.credentials;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Origin;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlPath;
@@ -31,29 +31,29 @@ public final class CredentialsMerge {
 
     private CredentialsMerge() {}
 
-    /** Returns the merged manifest tree and reports errors to {@code findings}. */
-    public static Node merged(Node manifest, Map<String, String> credentials, Findings findings) {
+    /** Returns the merged manifest tree and reports errors to {@code diagnostics}. */
+    public static Node merged(Node manifest, Map<String, String> credentials, Diagnostics diagnostics) {
         Node root = manifest;
         for (String name : List.of("cloudConfig", "csiConfig")) {
             String value = credentials.getOrDefault(name, "");
             root = value.isEmpty()
                     ? root
-                    : put(root, List.of("cloudProvider", name), Trees.text(value, mark(name)), findings);
+                    : put(root, List.of("cloudProvider", name), Trees.text(value, mark(name)), diagnostics);
         }
         String registries = credentials.getOrDefault(AUTH, "");
-        return registries.isEmpty() ? root : registries(root, registries, findings);
+        return registries.isEmpty() ? root : registries(root, registries, diagnostics);
     }
 
-    private static Node registries(Node manifest, String text, Findings findings) {
+    private static Node registries(Node manifest, String text, Diagnostics diagnostics) {
         // Do not use the parser's message, which can quote secret values.
-        Optional<Node> document = YamlTree.parse(text, new Findings());
+        Optional<Node> document = YamlTree.parse(text, new Diagnostics());
         boolean right = document.flatMap(node -> Trees.get(node, "kind"))
                 .map(Trees::textOf)
                 .filter(KIND::equals)
                 .isPresent();
         if (!right) {
             String hint = "Start the document with apiVersion: kubeone.k8c.io/v1beta2 and kind: " + KIND;
-            findings.problem(mark(AUTH), "is not a YAML document of kind " + KIND, hint);
+            diagnostics.problem(mark(AUTH), "is not a YAML document of kind " + KIND, hint);
             return manifest;
         }
         Optional<Node> registries = Trees.get(document.get(), "registries");
@@ -62,22 +62,22 @@ public final class CredentialsMerge {
             String place = AUTH + ".registries." + key.getValue() + ".auth";
             Optional<Node> auth = Trees.get(registries.get(), List.of(key.getValue(), "auth"));
             if (auth.isEmpty()) {
-                findings.problem(mark(place), "is missing", "");
+                diagnostics.problem(mark(place), "is missing", "");
             } else {
                 List<String> path = Stream.concat(REGISTRIES.stream(), Stream.of(key.getValue(), "auth"))
                         .toList();
-                root = put(root, path, marked(auth.get(), place), findings);
+                root = put(root, path, marked(auth.get(), place), diagnostics);
             }
         }
         return root;
     }
 
-    private static Node put(Node root, List<String> path, Node value, Findings findings) {
+    private static Node put(Node root, List<String> path, Node value, Diagnostics diagnostics) {
         Optional<Node> own = Trees.get(root, path).filter(node -> !Trees.isZero(node));
         if (own.isEmpty()) {
             return Trees.put(root, path, value);
         }
-        findings.problem(YamlPath.of(path), own.get(), BOTH, "Remove one of the entries");
+        diagnostics.problem(YamlPath.of(path), own.get(), BOTH, "Remove one of the entries");
         return root;
     }
 

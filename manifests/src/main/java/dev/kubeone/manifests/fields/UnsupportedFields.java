@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.fields;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Suggestions;
 import dev.kubeone.manifests.schema.UnknownFields;
 import dev.kubeone.manifests.schema.YamlPath;
@@ -26,13 +26,13 @@ final class UnsupportedFields implements UnknownFields {
     private UnsupportedFields() {}
 
     @Override
-    public void found(YamlPath path, String name, Node key, List<String> known, Findings findings) {
+    public void found(YamlPath path, String name, Node key, List<String> known, Diagnostics diagnostics) {
         if (UpstreamFields.ignored(path.pattern())) {
-            findings.warning(path, key, "is ignored (KubeOne also ignores it)");
+            diagnostics.warning(path, key, "is ignored (KubeOne also ignores it)");
         } else if (UpstreamFields.has(path.pattern())) {
-            findings.problem(path, key, "is a KubeOne field that is not supported yet", "Remove the field");
+            diagnostics.problem(path, key, "is a KubeOne field that is not supported yet", "Remove the field");
         } else {
-            findings.problem(path, key, "is not a known field", hint(path, name, known));
+            diagnostics.problem(path, key, "is not a known field", hint(path, name, known));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.files;
 
 import dev.kubeone.manifests.rules.TextCheck;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.model.manifest.CustomFile;
@@ -82,7 +82,7 @@ public enum FileKind {
     }
 
     private static Optional<Node> root(String text) {
-        return YamlTree.parse(text, new Findings()).filter(MappingNode.class::isInstance);
+        return YamlTree.parse(text, new Diagnostics()).filter(MappingNode.class::isInstance);
     }
 
     private static boolean isDocument(String text, String version, String kind, String list) {

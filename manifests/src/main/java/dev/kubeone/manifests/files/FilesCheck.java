@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.files;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.beside.RelativeFiles;
@@ -16,26 +16,26 @@ public final class FilesCheck {
     private static final int LARGEST_CHART_FILE = 256_000;
 
     private final RelativeFiles files;
-    private final Findings findings;
+    private final Diagnostics diagnostics;
 
-    public FilesCheck(RelativeFiles files, Findings findings) {
+    public FilesCheck(RelativeFiles files, Diagnostics diagnostics) {
         this.files = files;
-        this.findings = findings;
+        this.diagnostics = diagnostics;
     }
 
     public void check(KubeOneCluster cluster) {
         NamedFile.of(cluster).stream()
-                .filter(file -> !findings.unread(file.field()))
+                .filter(file -> !diagnostics.unread(file.field()))
                 .forEach(this::check);
         charts(cluster.helmReleases());
         String addons = cluster.addons() != null && cluster.addons().enable()
                 ? cluster.addons().path()
                 : "";
-        if (!addons.isEmpty() && !findings.unread("addons.path")) {
+        if (!addons.isEmpty() && !diagnostics.unread("addons.path")) {
             refusable("addons.path", addons, () -> {
                 secretsShown(files.folder(addons));
                 files.hidden(addons)
-                        .forEach(name -> findings.warning(
+                        .forEach(name -> diagnostics.warning(
                                 "addons.path",
                                 "contains the hidden file " + name + ", which is not applied. Rename it to apply it"));
             });
@@ -44,7 +44,7 @@ public final class FilesCheck {
 
     private void secretsShown(List<String> names) {
         if (!names.isEmpty()) {
-            findings.warning(
+            diagnostics.warning(
                     "addons.path",
                     "contains a Secret in " + String.join(", ", names)
                             + ". Addons are stored unencrypted in the workflow history, so anyone who can read the history "
@@ -58,8 +58,8 @@ public final class FilesCheck {
             HelmRelease release = releases.get(i);
             String field = NamedFile.helmChart(i);
             if (release.besideManifest()
-                    && !findings.unread(field)
-                    && !findings.unread("helmReleases[" + i + "].repoURL")) {
+                    && !diagnostics.unread(field)
+                    && !diagnostics.unread("helmReleases[" + i + "].repoURL")) {
                 boolean packed = release.chart().endsWith(".tgz");
                 String suffix = packed ? "" : "/Chart.yaml";
                 refusable(
@@ -85,7 +85,7 @@ public final class FilesCheck {
     private String located(String field, String path) {
         RelativeFiles.Located located = files.locate(path);
         if (!located.warning().isEmpty()) {
-            findings.warning(field, path + " " + located.warning());
+            diagnostics.warning(field, path + " " + located.warning());
         }
         return located.path();
     }
@@ -94,13 +94,13 @@ public final class FilesCheck {
         try {
             look.run();
         } catch (FileRefusedException refused) {
-            findings.problem(field, path + " " + refused.getMessage(), refused.hint());
+            diagnostics.problem(field, path + " " + refused.getMessage(), refused.hint());
         }
     }
 
     private void content(NamedFile file, String text) {
         if (!file.kind().holds(text)) {
-            findings.problem(
+            diagnostics.problem(
                     file.field(), file.path() + " is not " + file.kind().expects(), "");
         }
     }
@@ -108,11 +108,11 @@ public final class FilesCheck {
     private void values(NamedFile file, ValuesFile values) {
         values.problem()
                 .ifPresentOrElse(
-                        why -> findings.problem(
+                        why -> diagnostics.problem(
                                 file.field(),
                                 file.path() + " is not " + file.kind().expects() + " (" + why + ")",
                                 ""),
                         () -> values.warnings()
-                                .forEach(warning -> findings.warning(file.field(), file.path() + " " + warning)));
+                                .forEach(warning -> diagnostics.warning(file.field(), file.path() + " " + warning)));
     }
 }

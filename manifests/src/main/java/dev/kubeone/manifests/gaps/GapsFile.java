@@ -3,8 +3,8 @@ package dev.kubeone.manifests.gaps;
 import dev.kubeone.manifests.rules.TextCheck;
 import dev.kubeone.manifests.schema.BooleanValue;
 import dev.kubeone.manifests.schema.Choice;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Field;
-import dev.kubeone.manifests.schema.Findings;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.Shape;
 import dev.kubeone.manifests.schema.Text;
@@ -21,7 +21,7 @@ import java.util.List;
 final class GapsFile {
     private static final String NAME = "gaps.yaml";
     private static final UnknownFields REFUSED =
-            (path, name, key, known, findings) -> findings.problem(path, key, "is not a known field", "");
+            (path, name, key, known, diagnostics) -> diagnostics.problem(path, key, "is not a known field", "");
 
     private static final Field<String> PATH = text("path");
     private static final Field<String> EFFECT =
@@ -46,12 +46,12 @@ final class GapsFile {
     private GapsFile() {}
 
     static List<Gap> read() {
-        Findings findings = new Findings();
-        List<Gap> gaps = YamlTree.parse(content(), findings)
-                .map(root -> FILE.read(root, YamlPath.ROOT, findings))
+        Diagnostics diagnostics = new Diagnostics();
+        List<Gap> gaps = YamlTree.parse(content(), diagnostics)
+                .map(root -> FILE.read(root, YamlPath.ROOT, diagnostics))
                 .orElseGet(List::of);
-        if (!findings.problems().isEmpty()) {
-            throw new IllegalStateException(NAME + ": " + findings.problems());
+        if (!diagnostics.problems().isEmpty()) {
+            throw new IllegalStateException(NAME + ": " + diagnostics.problems());
         }
         return gaps;
     }

@@ -10,7 +10,7 @@ import java.util.Set;
  * @param outline the output of every branch that may be taken, once each, with {@link #UNKNOWN} for computed values
  */
 public record CheckedTemplate(
-        String text, String outline, List<TemplateFinding> problems, List<TemplateFinding> warnings) {
+        String text, String outline, List<TemplateDiagnostic> problems, List<TemplateDiagnostic> warnings) {
     public static final String UNKNOWN = "{{}}";
 
     /** Functions that modify a map, after which its known entries prove nothing. */

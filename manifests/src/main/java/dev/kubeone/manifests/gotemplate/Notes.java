@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Collects the findings and the edits for one template. */
+/** Collects the diagnostics and the edits for one template. */
 final class Notes {
     private final String text;
-    private final Map<Integer, TemplateFinding> problems = new TreeMap<>();
-    private final Map<Integer, TemplateFinding> warnings = new TreeMap<>();
+    private final Map<Integer, TemplateDiagnostic> problems = new TreeMap<>();
+    private final Map<Integer, TemplateDiagnostic> warnings = new TreeMap<>();
     private final Set<Edit> edits = new LinkedHashSet<>();
     private final Map<String, String> definitions = new TreeMap<>();
 
@@ -36,7 +36,7 @@ final class Notes {
     }
 
     void problem(int offset, String message, String hint) {
-        problems.computeIfAbsent(offset, at -> finding(at, message, hint));
+        problems.computeIfAbsent(offset, at -> diagnostic(at, message, hint));
     }
 
     void unavailable(int start, int end, Go.Unavailable value) {
@@ -44,11 +44,11 @@ final class Notes {
     }
 
     void warning(int offset, String message, String hint) {
-        warnings.computeIfAbsent(offset, at -> finding(at, message, hint));
+        warnings.computeIfAbsent(offset, at -> diagnostic(at, message, hint));
     }
 
-    private TemplateFinding finding(int offset, String message, String hint) {
-        return new TemplateFinding(line(offset), offset - text.lastIndexOf('\n', offset - 1), message, hint);
+    private TemplateDiagnostic diagnostic(int offset, String message, String hint) {
+        return new TemplateDiagnostic(line(offset), offset - text.lastIndexOf('\n', offset - 1), message, hint);
     }
 
     /** Of overlapping replacements, the outer one applies; of equal ones, the first. */
@@ -64,11 +64,11 @@ final class Notes {
         definitions.put(name, body);
     }
 
-    List<TemplateFinding> problems() {
+    List<TemplateDiagnostic> problems() {
         return List.copyOf(problems.values());
     }
 
-    List<TemplateFinding> warnings() {
+    List<TemplateDiagnostic> warnings() {
         return List.copyOf(warnings.values());
     }
 

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.migration;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.yaml.TracedText;
 import dev.kubeone.manifests.yaml.YamlDraft;
 import dev.kubeone.manifests.yaml.YamlPlace;
@@ -65,9 +65,9 @@ public final class Migration {
     }
 
     private static YamlDraft draft(TracedText text) {
-        Findings findings = new Findings();
-        return YamlDraft.of(text, findings)
+        Diagnostics diagnostics = new Diagnostics();
+        return YamlDraft.of(text, diagnostics)
                 .orElseThrow(() -> new MigrationRefusedException(
-                        findings.problems().stream().map(Obstacle::of).toList()));
+                        diagnostics.problems().stream().map(Obstacle::of).toList()));
     }
 }

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.migration;
 
-import dev.kubeone.manifests.schema.Finding;
+import dev.kubeone.manifests.schema.Diagnostic;
 
 /**
  * A problem that prevents a migration.
@@ -12,7 +12,8 @@ import dev.kubeone.manifests.schema.Finding;
  * @param hint the suggested fix, or ""
  */
 public record Obstacle(int line, int column, String path, String message, String hint) {
-    static Obstacle of(Finding finding) {
-        return new Obstacle(finding.line(), finding.column(), finding.path(), finding.message(), finding.hint());
+    static Obstacle of(Diagnostic diagnostic) {
+        return new Obstacle(
+                diagnostic.line(), diagnostic.column(), diagnostic.path(), diagnostic.message(), diagnostic.hint());
     }
 }

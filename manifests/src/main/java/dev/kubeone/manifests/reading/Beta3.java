@@ -2,7 +2,7 @@ package dev.kubeone.manifests.reading;
 
 import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.schema.BooleanValue;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlPath;
 import java.util.ArrayList;
@@ -24,10 +24,10 @@ final class Beta3 {
     private static final List<String> DEVICE_OWNERSHIP =
             List.of("containerRuntime", "containerd", "deviceOwnershipFromSecurityContext");
 
-    private final Findings findings;
+    private final Diagnostics diagnostics;
 
-    private Beta3(Findings findings) {
-        this.findings = findings;
+    private Beta3(Diagnostics diagnostics) {
+        this.diagnostics = diagnostics;
     }
 
     static boolean is(Node root) {
@@ -38,18 +38,18 @@ final class Beta3 {
     }
 
     /** Returns the document unchanged if it has a different version. */
-    static Node asBeta2(Node root, Findings findings) {
-        return is(root) ? new Beta3(findings).converted(root) : root;
+    static Node asBeta2(Node root, Diagnostics diagnostics) {
+        return is(root) ? new Beta3(diagnostics).converted(root) : root;
     }
 
     /** Reports a missing API endpoint. Must be called after all sources of the endpoint are merged. */
-    static void checkEndpoint(Node root, Findings findings) {
+    static void checkEndpoint(Node root, Diagnostics diagnostics) {
         boolean named = Trees.get(root, List.of("apiEndpoint", "host"))
                 .or(() -> Trees.get(root, List.of("controlPlane", "nodeSets")))
                 .isPresent();
-        if (!named && !findings.unread("apiEndpoint.host")) {
+        if (!named && !diagnostics.unread("apiEndpoint.host")) {
             String hint = "v1beta3 has no default. Set it, or pass the Terraform output with -t";
-            findings.problem(YamlPath.ROOT.child("apiEndpoint").child("host"), root, "is missing", hint);
+            diagnostics.problem(YamlPath.ROOT.child("apiEndpoint").child("host"), root, "is missing", hint);
         }
     }
 
@@ -112,7 +112,7 @@ final class Beta3 {
             Optional<Node> release = Trees.get(item, "helmRelease");
             if (addon.isPresent() == release.isPresent()) {
                 String message = "expected either addon or helmRelease";
-                findings.problem(YamlPath.of(ADDONS).item(i), item, message, "");
+                diagnostics.problem(YamlPath.of(ADDONS).item(i), item, message, "");
             }
             addon.ifPresent(named::add);
             release.ifPresent(releases::add);
@@ -146,7 +146,7 @@ final class Beta3 {
         if (key.isEmpty()) {
             return node;
         }
-        findings.problem(at.below(block).child(field), key.get(), message, hint);
+        diagnostics.problem(at.below(block).child(field), key.get(), message, hint);
         return Trees.put(node, block, Trees.without(within.orElseThrow(), field));
     }
 }

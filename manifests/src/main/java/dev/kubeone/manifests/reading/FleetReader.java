@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.reading;
 
 import dev.kubeone.manifests.fields.FleetFields;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.model.failure.OperatorException;
@@ -18,7 +18,7 @@ public final class FleetReader {
     private static final int MOST_CLUSTERS = 200;
 
     private final String file;
-    private final Findings findings = new Findings();
+    private final Diagnostics diagnostics = new Diagnostics();
     private final Map<String, String> owners = new HashMap<>();
 
     /** @param file the name used in messages */
@@ -38,25 +38,25 @@ public final class FleetReader {
 
     /** The result is usable only if there are no {@link #problems}. */
     public FleetFields.Fleet read(String text, Manifests manifests) {
-        var root = YamlTree.parse(text, findings);
+        var root = YamlTree.parse(text, diagnostics);
         if (root.isEmpty()) {
             return FleetFields.SHAPE.empty();
         }
-        findings.seen(YamlPath.ROOT, root.get());
-        var fleet = FleetFields.SHAPE.read(root.get(), YamlPath.ROOT, findings);
+        diagnostics.seen(YamlPath.ROOT, root.get());
+        var fleet = FleetFields.SHAPE.read(root.get(), YamlPath.ROOT, diagnostics);
         requireSome("waves", fleet.waves());
         for (var w = 0; w < fleet.waves().size(); w++) {
             check(fleet.waves().get(w), "waves[" + w + "]", manifests);
         }
         if (fleet.waves().stream().mapToInt(wave -> wave.clusters().size()).sum() > MOST_CLUSTERS) {
-            findings.problem(
+            diagnostics.problem(
                     "waves", "the fleet has more than " + MOST_CLUSTERS + " clusters", "Split it into several fleets");
         }
         return fleet;
     }
 
     public List<Problem> problems() {
-        return findings.problems().stream()
+        return diagnostics.problems().stream()
                 .map(found ->
                         new Problem(file, found.line(), found.column(), found.path(), found.message(), found.hint()))
                 .toList();
@@ -76,7 +76,7 @@ public final class FleetReader {
                 }
             } catch (OperatorException unreadable) {
                 var failure = unreadable.failure();
-                findings.problem(
+                diagnostics.problem(
                         place,
                         "could not " + failure.what() + (failure.where().isEmpty() ? "" : " " + failure.where()) + ": "
                                 + failure.why(),
@@ -101,14 +101,14 @@ public final class FleetReader {
     private boolean claim(String what, String place) {
         var earlier = owners.putIfAbsent(what, place);
         if (earlier != null) {
-            findings.problem(place, what + " is also in " + earlier, "");
+            diagnostics.problem(place, what + " is also in " + earlier, "");
         }
         return earlier == null;
     }
 
     private void requireSome(String path, List<?> items) {
-        if (items.isEmpty() && !findings.unread(path)) {
-            findings.problem(path, "must not be empty", "");
+        if (items.isEmpty() && !diagnostics.unread(path)) {
+            diagnostics.problem(path, "must not be empty", "");
         }
     }
 }

@@ -2,8 +2,8 @@ package dev.kubeone.manifests.reading;
 
 import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.migration.ManifestVersion;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.DisplayValue;
-import dev.kubeone.manifests.schema.Findings;
 import dev.kubeone.manifests.schema.Suggestions;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlPath;
@@ -38,34 +38,34 @@ final class Header {
                                 .anyMatch(key -> Trees.get(mapping, key).isPresent()));
     }
 
-    static boolean isManifest(Node root, Findings findings) {
+    static boolean isManifest(Node root, Diagnostics diagnostics) {
         if (!(root instanceof MappingNode mapping)) {
-            findings.problem(YamlPath.ROOT, root, "the file must contain a YAML mapping", "");
+            diagnostics.problem(YamlPath.ROOT, root, "the file must contain a YAML mapping", "");
             return false;
         }
-        boolean version = check(mapping, "apiVersion", ClusterFields.API_VERSION, findings);
-        boolean kind = check(mapping, "kind", ClusterFields.KIND, findings);
+        boolean version = check(mapping, "apiVersion", ClusterFields.API_VERSION, diagnostics);
+        boolean kind = check(mapping, "kind", ClusterFields.KIND, diagnostics);
         return version && kind;
     }
 
-    private static boolean check(MappingNode root, String field, String expected, Findings findings) {
+    private static boolean check(MappingNode root, String field, String expected, Diagnostics diagnostics) {
         Optional<Node> value = Trees.get(root, field);
         YamlPath path = YamlPath.ROOT.child(field);
         if (value.isEmpty()) {
-            findings.problem(path, root, "is missing", "Set " + field + ": " + expected);
+            diagnostics.problem(path, root, "is missing", "Set " + field + ": " + expected);
             return false;
         }
         String found = value.get() instanceof ScalarNode scalar ? scalar.getValue() : "";
         if (!found.equals(expected)) {
-            refuse(path, value.get(), found, expected, findings);
+            refuse(path, value.get(), found, expected, diagnostics);
         }
         return found.equals(expected);
     }
 
-    private static void refuse(YamlPath path, Node at, String found, String expected, Findings findings) {
+    private static void refuse(YamlPath path, Node at, String found, String expected, Diagnostics diagnostics) {
         String hint = Suggestions.to(found, List.of(expected))
                 .map(Suggestions::didYouMean)
                 .orElse("");
-        findings.problem(path, at, "expected " + expected + ", got " + DisplayValue.quoted(found), hint);
+        diagnostics.problem(path, at, "expected " + expected + ", got " + DisplayValue.quoted(found), hint);
     }
 }

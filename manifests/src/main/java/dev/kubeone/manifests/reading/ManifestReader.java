@@ -11,7 +11,7 @@ import dev.kubeone.manifests.migration.Migrated;
 import dev.kubeone.manifests.migration.Migration;
 import dev.kubeone.manifests.migration.MigrationRefusedException;
 import dev.kubeone.manifests.rules.Rules;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.manifests.terraform.TerraformFile;
@@ -90,49 +90,49 @@ public final class ManifestReader {
     }
 
     public ReadResult read() {
-        return read((cluster, findings) -> {});
+        return read((cluster, diagnostics) -> {});
     }
 
     /** @param further a check that runs if the manifest has no other problems */
-    public ReadResult read(BiConsumer<KubeOneCluster, Findings> further) {
+    public ReadResult read(BiConsumer<KubeOneCluster, Diagnostics> further) {
         return text.map(manifest -> read(manifest, further))
                 .orElseGet(() -> ReadResult.refused(
                         new Problem(name, 1, 1, "", "the file is not valid UTF-8", "Save it as UTF-8")));
     }
 
-    private ReadResult read(String manifest, BiConsumer<KubeOneCluster, Findings> further) {
+    private ReadResult read(String manifest, BiConsumer<KubeOneCluster, Diagnostics> further) {
         SecretLeaves secrets = new SecretLeaves();
-        Findings findings = new Findings(secrets::kept).with(files);
-        Optional<Node> root = YamlTree.parse(manifest, findings);
+        Diagnostics diagnostics = new Diagnostics(secrets::kept).with(files);
+        Optional<Node> root = YamlTree.parse(manifest, diagnostics);
         return root.filter(Header::isOld).isPresent()
                 ? migrated(manifest, further)
-                : reading(root, findings, secrets, further);
+                : reading(root, diagnostics, secrets, further);
     }
 
-    private ReadResult migrated(String manifest, BiConsumer<KubeOneCluster, Findings> further) {
+    private ReadResult migrated(String manifest, BiConsumer<KubeOneCluster, Diagnostics> further) {
         try {
             Migrated migrated = Migration.migrate(manifest, ManifestVersion.CURRENT);
             SecretLeaves secrets = new SecretLeaves();
-            Findings findings = new Findings(secrets::kept, migrated.text()::original).with(files);
-            Optional<Node> root = YamlTree.parse(migrated.text().text(), findings);
-            return OldManifest.withMigrationNotes(reading(root, findings, secrets, further), migrated, name);
+            Diagnostics diagnostics = new Diagnostics(secrets::kept, migrated.text()::original).with(files);
+            Optional<Node> root = YamlTree.parse(migrated.text().text(), diagnostics);
+            return OldManifest.withMigrationNotes(reading(root, diagnostics, secrets, further), migrated, name);
         } catch (MigrationRefusedException refused) {
             return OldManifest.refused(refused, name);
         }
     }
 
-    private static KubeOneCluster manifest(Node root, boolean newer, Findings findings) {
+    private static KubeOneCluster manifest(Node root, boolean newer, Diagnostics diagnostics) {
         if (newer) {
-            Beta3.checkEndpoint(root, findings);
+            Beta3.checkEndpoint(root, diagnostics);
         }
-        findings.seen(YamlPath.ROOT, root);
-        KubeOneCluster read = ClusterFields.SHAPE.read(root, YamlPath.ROOT, findings);
-        findings.reportExposedSecrets();
+        diagnostics.seen(YamlPath.ROOT, root);
+        KubeOneCluster read = ClusterFields.SHAPE.read(root, YamlPath.ROOT, diagnostics);
+        diagnostics.reportExposedSecrets();
         KubeOneCluster filled = ClusterDefaults.filled(read, KubernetesReleases.bundled());
-        Rules.all().forEach(rule -> rule.check(filled, findings));
-        new FilesCheck(findings.files(), findings).check(filled);
-        if (findings.problems().isEmpty()) {
-            reportGaps(filled, findings);
+        Rules.all().forEach(rule -> rule.check(filled, diagnostics));
+        new FilesCheck(diagnostics.files(), diagnostics).check(filled);
+        if (diagnostics.problems().isEmpty()) {
+            reportGaps(filled, diagnostics);
         }
         return filled;
     }
@@ -141,32 +141,32 @@ public final class ManifestReader {
      * Plans report gaps with non-default values. Explicitly set defaults are visible only in the file, so they are
      * reported here.
      */
-    private static void reportGaps(KubeOneCluster cluster, Findings findings) {
-        for (Gap gap :
-                Gaps.askedByDefault(cluster, pattern -> findings.first(pattern).isPresent())) {
-            findings.first(gap.path()).ifPresent(path -> findings.warning(path, gap.explanation()));
+    private static void reportGaps(KubeOneCluster cluster, Diagnostics diagnostics) {
+        for (Gap gap : Gaps.askedByDefault(
+                cluster, pattern -> diagnostics.first(pattern).isPresent())) {
+            diagnostics.first(gap.path()).ifPresent(path -> diagnostics.warning(path, gap.explanation()));
         }
     }
 
     /** Reads the current version, or a newer one to the extent that it is equivalent. */
     private ReadResult reading(
             Optional<Node> root,
-            Findings findings,
+            Diagnostics diagnostics,
             SecretLeaves secrets,
-            BiConsumer<KubeOneCluster, Findings> further) {
+            BiConsumer<KubeOneCluster, Diagnostics> further) {
         boolean newer = root.filter(Beta3::is).isPresent();
-        Optional<KubeOneCluster> cluster = root.map(node -> Beta3.asBeta2(node, findings))
-                .filter(node -> Header.isManifest(node, findings))
-                .map(node -> overlay.over(node, findings))
-                .map(node -> manifest(node, newer, findings));
-        cluster.filter(any -> findings.problems().isEmpty()).ifPresent(valid -> further.accept(valid, findings));
+        Optional<KubeOneCluster> cluster = root.map(node -> Beta3.asBeta2(node, diagnostics))
+                .filter(node -> Header.isManifest(node, diagnostics))
+                .map(node -> overlay.over(node, diagnostics))
+                .map(node -> manifest(node, newer, diagnostics));
+        cluster.filter(any -> diagnostics.problems().isEmpty()).ifPresent(valid -> further.accept(valid, diagnostics));
         SourceLocations places = new SourceLocations(name, overlay.terraform().name());
-        List<Problem> problems = findings.problems().stream()
+        List<Problem> problems = diagnostics.problems().stream()
                 .filter(places.first())
                 .map(places::problem)
                 .map(problem -> overlay.terraform().name().isEmpty() ? TerraformHints.advised(problem) : problem)
                 .toList();
-        List<String> warnings = findings.warnings().stream()
+        List<String> warnings = diagnostics.warnings().stream()
                 .filter(places.first())
                 .map(places::warning)
                 .toList();

@@ -14,7 +14,7 @@ final class OldManifest {
     static ReadResult withMigrationNotes(ReadResult reading, Migrated migrated, String file) {
         List<String> warnings = new ArrayList<>(warnings(migrated, file));
         warnings.addAll(reading.warnings());
-        return reading.withFindings(reading.problems(), warnings);
+        return reading.withDiagnostics(reading.problems(), warnings);
     }
 
     static ReadResult refused(MigrationRefusedException refused, String file) {

@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.reading;
 
 import dev.kubeone.manifests.credentials.CredentialsMerge;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.terraform.TerraformFile;
 import dev.kubeone.manifests.terraform.TerraformMerge;
 import dev.kubeone.model.manifest.CloudProvider;
@@ -21,8 +21,8 @@ record Overlay(TerraformFile terraform, Map<String, String> credentials, Optiona
         this(terraform, credentials, Optional.empty());
     }
 
-    Node over(Node manifest, Findings findings) {
-        Node merged = TerraformMerge.merged(manifest, terraform, CloudProvider.NAMES, findings);
-        return CredentialsMerge.merged(node.map(only -> only.over(merged)).orElse(merged), credentials, findings);
+    Node over(Node manifest, Diagnostics diagnostics) {
+        Node merged = TerraformMerge.merged(manifest, terraform, CloudProvider.NAMES, diagnostics);
+        return CredentialsMerge.merged(node.map(only -> only.over(merged)).orElse(merged), credentials, diagnostics);
     }
 }

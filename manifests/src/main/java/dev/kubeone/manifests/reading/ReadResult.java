@@ -28,7 +28,7 @@ public final class ReadResult {
     }
 
     /** Returns a copy with different problems and warnings. */
-    public ReadResult withFindings(List<Problem> others, List<String> warned) {
+    public ReadResult withDiagnostics(List<Problem> others, List<String> warned) {
         return new ReadResult(marked, others, warned, secrets);
     }
 

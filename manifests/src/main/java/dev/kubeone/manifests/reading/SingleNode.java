@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.reading;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.model.manifest.ControlPlane;
@@ -36,7 +36,7 @@ public record SingleNode(String address, String apiEndpoint) {
         for (var key : REMOVED) {
             root = Trees.without(root, key);
         }
-        var own = YamlTree.parse(REPLACED.formatted(address), new Findings()).orElseThrow();
+        var own = YamlTree.parse(REPLACED.formatted(address), new Diagnostics()).orElseThrow();
         for (var key : Trees.keys(own)) {
             root = Trees.put(
                     root,

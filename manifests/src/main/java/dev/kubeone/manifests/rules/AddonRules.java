@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.rules;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -58,27 +58,27 @@ final class AddonRules {
     private AddonRules() {}
 
     /** A Helm release must specify the chart to install. */
-    private static void helmChartNamed(KubeOneCluster cluster, Findings findings) {
+    private static void helmChartNamed(KubeOneCluster cluster, Diagnostics diagnostics) {
         for (int i = 0; i < cluster.helmReleases().size(); i++) {
             HelmRelease release = cluster.helmReleases().get(i);
             String path = "helmReleases[" + i + "]";
             boolean named = !release.chart().isEmpty() || !release.chartURL().isEmpty();
-            if (!named && !findings.unreadWithin(path)) {
-                findings.problem(path, "chart or chartURL is missing", "Specify the chart to install");
+            if (!named && !diagnostics.unreadWithin(path)) {
+                diagnostics.problem(path, "chart or chartURL is missing", "Specify the chart to install");
             }
         }
     }
 
     /** The release name defaults to the chart name, which may be unknown or invalid. */
-    private static void helmReleaseNamed(KubeOneCluster cluster, Findings findings) {
+    private static void helmReleaseNamed(KubeOneCluster cluster, Diagnostics diagnostics) {
         for (int i = 0; i < cluster.helmReleases().size(); i++) {
             HelmRelease release = cluster.helmReleases().get(i);
             String path = "helmReleases[" + i + "]";
             String name = release.releaseName();
             boolean chartIsNone = !name.isEmpty() && !TextCheck.RELEASE_NAME.holds(name);
             boolean nameless = name.isEmpty() && !release.chartURL().isEmpty();
-            if ((nameless || chartIsNone) && !findings.unreadWithin(path)) {
-                findings.problem(
+            if ((nameless || chartIsNone) && !diagnostics.unreadWithin(path)) {
+                diagnostics.problem(
                         path,
                         "releaseName is missing",
                         nameless
@@ -89,27 +89,27 @@ final class AddonRules {
     }
 
     /** A username without a password, or the reverse, is most likely a mistake. */
-    private static void helmAuthComplete(KubeOneCluster cluster, Findings findings) {
+    private static void helmAuthComplete(KubeOneCluster cluster, Diagnostics diagnostics) {
         for (int i = 0; i < cluster.helmReleases().size(); i++) {
             HelmRelease.HelmAuth auth = cluster.helmReleases().get(i).auth();
             String path = "helmReleases[" + i + "].auth";
             boolean half =
                     auth != null && auth.username().isEmpty() != auth.password().isEmpty();
-            if (half && !findings.unreadWithin(path)) {
-                findings.problem(path, "username and password must be set together", "Set both or neither");
+            if (half && !diagnostics.unreadWithin(path)) {
+                diagnostics.problem(path, "username and password must be set together", "Set both or neither");
             }
         }
     }
 
     /** A values file and inline values in the same item would have no defined precedence. */
-    private static void helmValuesOnce(KubeOneCluster cluster, Findings findings) {
+    private static void helmValuesOnce(KubeOneCluster cluster, Diagnostics diagnostics) {
         for (int i = 0; i < cluster.helmReleases().size(); i++) {
             List<HelmRelease.HelmValues> values = cluster.helmReleases().get(i).values();
             for (int j = 0; j < values.size(); j++) {
                 boolean both = !values.get(j).valuesFile().isEmpty()
                         && !values.get(j).inline().isEmpty();
                 if (both) {
-                    findings.problem(
+                    diagnostics.problem(
                             "helmReleases[" + i + "].values[" + j + "]",
                             "valuesFile and inline are mutually exclusive",
                             "Split them into two items. The later item takes precedence");
@@ -119,7 +119,7 @@ final class AddonRules {
     }
 
     /** Helm identifies a release by its name and namespace. */
-    private static void distinctHelmReleases(KubeOneCluster cluster, Findings findings) {
+    private static void distinctHelmReleases(KubeOneCluster cluster, Diagnostics diagnostics) {
         Map<String, Integer> seen = new HashMap<>();
         for (int i = 0; i < cluster.helmReleases().size(); i++) {
             HelmRelease release = cluster.helmReleases().get(i);
@@ -127,7 +127,7 @@ final class AddonRules {
                     !release.releaseName().isEmpty() && !release.namespace().isEmpty();
             Integer first = known ? seen.putIfAbsent(release.namespace() + "/" + release.releaseName(), i) : null;
             if (first != null) {
-                findings.problem(
+                diagnostics.problem(
                         "helmReleases[" + i + "]",
                         "is the same release as helmReleases[" + first + "]",
                         "Choose another releaseName");
@@ -136,20 +136,20 @@ final class AddonRules {
     }
 
     /** With duplicate addons, it would be ambiguous which parameters apply. */
-    private static void distinctAddons(KubeOneCluster cluster, Findings findings) {
+    private static void distinctAddons(KubeOneCluster cluster, Diagnostics diagnostics) {
         List<String> names =
                 cluster.addons().addons().stream().map(Addons.Addon::name).toList();
         for (int i = 0; i < names.size(); i++) {
             int first = names.indexOf(names.get(i));
             if (!names.get(i).isEmpty() && first < i) {
                 String message = "addons.addons[" + first + "] has the same name";
-                findings.problem("addons.addons[" + i + "].name", message, "Remove one of them");
+                diagnostics.problem("addons.addons[" + i + "].name", message, "Remove one of them");
             }
         }
     }
 
     /** An addon cannot wait for a release that is never installed. */
-    private static void addonDependenciesExist(KubeOneCluster cluster, Findings findings) {
+    private static void addonDependenciesExist(KubeOneCluster cluster, Diagnostics diagnostics) {
         if (cluster.addons() == null) {
             return;
         }
@@ -161,7 +161,7 @@ final class AddonRules {
             for (int n = 0; n < addon.dependsOn().size(); n++) {
                 var release = addon.dependsOn().get(n);
                 if (!addon.delete() && !release.isEmpty() && !releases.contains(release)) {
-                    findings.problem(
+                    diagnostics.problem(
                             "addons.addons[" + i + "].dependsOn[" + n + "]",
                             "no Helm release has this releaseName",
                             "Add the release to helmReleases, or remove this entry");
@@ -171,13 +171,13 @@ final class AddonRules {
     }
 
     /** Warns because manifests written for KubeOne may rely on these fields having no effect. */
-    private static void ignoredAddonFields(KubeOneCluster cluster, Findings findings) {
+    private static void ignoredAddonFields(KubeOneCluster cluster, Diagnostics diagnostics) {
         if (!cluster.addons().enable()) {
-            findings.warning(
+            diagnostics.warning(
                     "addons.enable", "false disables all addons, whereas KubeOne ignores this field and applies them");
         }
         if (!cluster.addons().globalParams().isEmpty()) {
-            findings.warning(
+            diagnostics.warning(
                     "addons.globalParams",
                     "is passed to the templates of all addons, whereas KubeOne ignores this field");
         }

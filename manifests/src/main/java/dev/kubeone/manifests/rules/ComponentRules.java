@@ -3,7 +3,7 @@ package dev.kubeone.manifests.rules;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.model.manifest.Features;
@@ -49,75 +49,76 @@ final class ComponentRules {
     private ComponentRules() {}
 
     /** A flag or volume that runs also set would be overwritten, or would break later runs. */
-    private static void componentSettingsFree(KubeOneCluster cluster, Findings findings) {
+    private static void componentSettingsFree(KubeOneCluster cluster, Diagnostics diagnostics) {
         cluster.controlPlaneComponents().byField().forEach((name, settings) -> {
             for (int i = 0; i < settings.extraArgs().size(); i++) {
                 var argument = settings.extraArgs().get(i);
                 var path = ROOT + name + ".extraArgs[" + i + "]";
                 if (settings.flags().containsKey(argument.name())) {
-                    findings.problem(path, argument.name() + " is also set under flags", "Remove one of them");
+                    diagnostics.problem(path, argument.name() + " is also set under flags", "Remove one of them");
                 }
-                flag(cluster, name, argument.name(), argument.value(), path, findings);
+                flag(cluster, name, argument.name(), argument.value(), path, diagnostics);
             }
-            variables(ROOT + name, settings, findings);
+            variables(ROOT + name, settings, diagnostics);
             volumes(
                     ROOT + name,
                     settings,
                     name.equals("apiServer") ? ofFeatures(cluster.features()) : List.of(),
-                    findings);
+                    diagnostics);
         });
         cluster.controlPlaneComponents()
                 .etcd()
                 .flags()
-                .forEach((flag, value) -> flag(cluster, "etcd", flag, value, ROOT + "etcd.flags." + flag, findings));
+                .forEach((flag, value) -> flag(cluster, "etcd", flag, value, ROOT + "etcd.flags." + flag, diagnostics));
     }
 
     private static void flag(
-            KubeOneCluster cluster, String component, String flag, String value, String path, Findings findings) {
+            KubeOneCluster cluster, String component, String flag, String value, String path, Diagnostics diagnostics) {
         OwnedSettings.flag(component, flag)
-                .ifPresent(instead -> findings.problem(path, flag + " cannot be set here", instead));
+                .ifPresent(instead -> diagnostics.problem(path, flag + " cannot be set here", instead));
         OwnedSettings.featureFlags(cluster.features()).forEach((prefix, feature) -> {
             if (component.equals("apiServer") && flag.startsWith(prefix)) {
-                findings.problem(path, flag + " is set by " + feature, "Remove the flag, or disable the feature");
+                diagnostics.problem(path, flag + " is set by " + feature, "Remove the flag, or disable the feature");
             }
         });
         if (component.equals("etcd")
                 && flag.equals("listen-metrics-urls")
                 && Stream.of(value.split(",", -1))
                         .noneMatch(url -> url.matches("http://(127\\.0\\.0\\.1|0\\.0\\.0\\.0|\\[::]):2381"))) {
-            findings.problem(
+            diagnostics.problem(
                     path,
                     "must include port 2381 on the loopback address, where runs check etcd's health",
                     "Add http://127.0.0.1:2381, or use http://0.0.0.0:2381");
         }
     }
 
-    private static void variables(String component, PodSettings settings, Findings findings) {
+    private static void variables(String component, PodSettings settings, Diagnostics diagnostics) {
         var names = new HashSet<String>();
         for (int i = 0; i < settings.extraEnvs().size(); i++) {
             var variable = settings.extraEnvs().get(i);
             var path = component + ".extraEnvs[" + i + "]";
             if (!names.add(variable.name())) {
-                findings.problem(path, variable.name() + " is set twice", "Remove one of them");
+                diagnostics.problem(path, variable.name() + " is set twice", "Remove one of them");
             }
             if (SecretHeuristics.shown(variable.name(), variable.value())) {
-                findings.warning(
+                diagnostics.warning(
                         path,
                         "looks like a secret, but is stored unencrypted in the workflow history and in kubeadm's ConfigMap");
             }
         }
     }
 
-    private static void volumes(String component, PodSettings settings, List<String> reserved, Findings findings) {
+    private static void volumes(
+            String component, PodSettings settings, List<String> reserved, Diagnostics diagnostics) {
         var names = new HashSet<String>();
         var mounts = new HashSet<String>();
         for (int i = 0; i < settings.extraVolumes().size(); i++) {
             var volume = settings.extraVolumes().get(i);
             var path = component + ".extraVolumes[" + i + "]";
             if (KUBEADM_VOLUMES.matcher(volume.name()).matches() || reserved.contains(volume.name())) {
-                findings.problem(path, "the pod already has a volume named " + volume.name(), "Choose another name");
+                diagnostics.problem(path, "the pod already has a volume named " + volume.name(), "Choose another name");
             } else if (!names.add(volume.name()) || !mounts.add(volume.mountPath())) {
-                findings.problem(path, "has the name or the mountPath of an earlier volume", "");
+                diagnostics.problem(path, "has the name or the mountPath of an earlier volume", "");
             }
         }
     }
@@ -139,32 +140,33 @@ final class ComponentRules {
     }
 
     /** Runs read a component's flags and version from its static pod, and expect one container there. */
-    private static void patchesKeepTheComponent(KubeOneCluster cluster, Findings findings) {
+    private static void patchesKeepTheComponent(KubeOneCluster cluster, Diagnostics diagnostics) {
         cluster.controlPlaneComponents().byField().forEach((name, settings) -> {
             for (int i = 0; i < settings.patches().size(); i++) {
                 var path = "controlPlaneComponents." + name + ".patches[" + i + "].patch";
-                if (!findings.unread(path) && !settings.patches().get(i).patch().isEmpty()) {
+                if (!diagnostics.unread(path)
+                        && !settings.patches().get(i).patch().isEmpty()) {
                     patchesKeepTheComponent(
                             ControlPlaneComponents.program(name),
                             settings.patches().get(i),
                             path,
-                            findings);
+                            diagnostics);
                 }
             }
         });
     }
 
     private static void patchesKeepTheComponent(
-            String container, PodSettings.Patch patch, String path, Findings findings) {
-        if (YamlTree.parse(patch.patch(), new Findings()).isEmpty()) {
-            findings.problem(path, "is not one valid YAML or JSON document", "");
+            String container, PodSettings.Patch patch, String path, Diagnostics diagnostics) {
+        if (YamlTree.parse(patch.patch(), new Diagnostics()).isEmpty()) {
+            diagnostics.problem(path, "is not one valid YAML or JSON document", "");
             return;
         }
         JsonNode tree;
         try {
             tree = YAML.readTree(patch.patch());
         } catch (JsonProcessingException e) {
-            findings.problem(
+            diagnostics.problem(
                     path,
                     "is not valid YAML or JSON: "
                             + e.getOriginalMessage().lines().findFirst().orElse(""),
@@ -173,13 +175,13 @@ final class ComponentRules {
         }
         var json = patch.type().equals("json");
         if (json ? !tree.isArray() : !tree.isObject()) {
-            findings.problem(
+            diagnostics.problem(
                     path, "a " + patch.type() + " patch must be a " + (json ? "list of operations" : "mapping"), "");
         } else if (json
                 ? tree.valueStream()
                         .anyMatch(op -> OWNED.matcher(op.path("path").asText()).matches())
                 : replaces(container, patch, tree.path("spec"))) {
-            findings.problem(
+            diagnostics.problem(
                     path, "adds or replaces a container, or changes the command or image of " + container, INSTEAD);
         }
     }

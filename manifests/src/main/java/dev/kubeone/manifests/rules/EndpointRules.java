@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.rules;
 
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.DisplayValue;
-import dev.kubeone.manifests.schema.Findings;
 import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.network.Cidr;
@@ -43,12 +43,12 @@ final class EndpointRules {
     private EndpointRules() {}
 
     /** A duplicate name in a certificate is most likely a mistake. */
-    private static void distinctAlternativeNames(KubeOneCluster cluster, Findings findings) {
+    private static void distinctAlternativeNames(KubeOneCluster cluster, Diagnostics diagnostics) {
         Set<String> seen = new HashSet<>();
         List<String> names = cluster.apiEndpoint().alternativeNames();
         for (int i = 0; i < names.size(); i++) {
             if (!names.get(i).isEmpty() && !seen.add(names.get(i).toLowerCase(Locale.ROOT))) {
-                findings.problem(
+                diagnostics.problem(
                         "apiEndpoint.alternativeNames[" + i + "]",
                         DisplayValue.quoted(names.get(i)) + " is a duplicate",
                         "Remove one of them");
@@ -57,7 +57,7 @@ final class EndpointRules {
     }
 
     /** The built-in endpoint needs an address and a port that nothing else in the manifest uses. */
-    private static void virtualIpIsFree(KubeOneCluster cluster, Findings findings) {
+    private static void virtualIpIsFree(KubeOneCluster cluster, Diagnostics diagnostics) {
         var endpoint = cluster.apiEndpoint();
         var address = IpAddress.parse(endpoint.virtualIP());
         if (address.isEmpty()) {
@@ -75,12 +75,12 @@ final class EndpointRules {
                 .map(subnet -> "is in the cluster's subnet " + subnet);
         Stream.concat(hosts, subnets)
                 .findFirst()
-                .ifPresent(use -> findings.problem(
+                .ifPresent(use -> diagnostics.problem(
                         ADDRESS,
                         endpoint.virtualIP() + " " + use,
                         "Choose an unused address in the subnet of the control planes"));
         if (TAKEN.contains(endpoint.port())) {
-            findings.problem(
+            diagnostics.problem(
                     PORT,
                     "haproxy cannot listen on port " + endpoint.port() + ", which Kubernetes uses on the same hosts",
                     "Remove the field to use " + ApiEndpoint.BUILT_IN_PORT);
@@ -88,10 +88,10 @@ final class EndpointRules {
     }
 
     /** A NodePort Service must not be allocated a port that a cluster component listens on. */
-    private static void nodePortRangeConflict(KubeOneCluster cluster, Findings findings) {
+    private static void nodePortRangeConflict(KubeOneCluster cluster, Diagnostics diagnostics) {
         String range = cluster.clusterNetwork().nodePortRange();
         int dash = range.indexOf('-');
-        if (findings.unread("clusterNetwork.nodePortRange") || dash < 0) {
+        if (diagnostics.unread("clusterNetwork.nodePortRange") || dash < 0) {
             return;
         }
         int first = Integer.parseInt(range.substring(0, dash));
@@ -99,7 +99,7 @@ final class EndpointRules {
         TAKEN.stream()
                 .filter(port -> port >= first && port <= last)
                 .findFirst()
-                .ifPresent(port -> findings.problem(
+                .ifPresent(port -> diagnostics.problem(
                         "clusterNetwork.nodePortRange",
                         range + " includes port " + port + ", which a Kubernetes component uses",
                         "The default is 30000-32767"));

@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.rules;
 
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.DisplayValue;
-import dev.kubeone.manifests.schema.Findings;
 import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -61,31 +61,31 @@ final class FeatureRules {
     private FeatureRules() {}
 
     /** These admission plugins have no effect without a configuration file. */
-    private static void admissionFileGiven(KubeOneCluster cluster, Findings findings) {
+    private static void admissionFileGiven(KubeOneCluster cluster, Diagnostics diagnostics) {
         Features features = cluster.features();
         needed(
                 "eventRateLimit",
                 features.eventRateLimit().enable(),
                 features.eventRateLimit().config(),
-                findings);
+                diagnostics);
         needed(
                 "podNodeSelector",
                 features.podNodeSelector().enable(),
                 features.podNodeSelector().config(),
-                findings);
+                diagnostics);
     }
 
-    private static void needed(String feature, boolean enabled, Features.AdmissionFile file, Findings findings) {
+    private static void needed(String feature, boolean enabled, Features.AdmissionFile file, Diagnostics diagnostics) {
         String path = "features." + feature;
-        if (enabled && file.configFilePath().isEmpty() && !findings.unreadWithin(path)) {
-            findings.problem(path, "requires config.configFilePath", "Set it to the plugin's configuration file");
+        if (enabled && file.configFilePath().isEmpty() && !diagnostics.unreadWithin(path)) {
+            diagnostics.problem(path, "requires config.configFilePath", "Set it to the plugin's configuration file");
         }
     }
 
     /** The API server fails to start with the flags of this removed feature. */
-    private static void noDynamicAuditLog(KubeOneCluster cluster, Findings findings) {
+    private static void noDynamicAuditLog(KubeOneCluster cluster, Diagnostics diagnostics) {
         if (cluster.features().dynamicAuditLog().enable()) {
-            findings.problem(
+            diagnostics.problem(
                     "features.dynamicAuditLog.enable",
                     "dynamic audit logging was removed in Kubernetes 1.19",
                     "Use features.staticAuditLog");
@@ -93,30 +93,30 @@ final class FeatureRules {
     }
 
     /** The issuer URL is required to verify tokens. */
-    private static void openIdIssuerGiven(KubeOneCluster cluster, Findings findings) {
+    private static void openIdIssuerGiven(KubeOneCluster cluster, Diagnostics diagnostics) {
         Features.OpenIdConnect openid = cluster.features().openidConnect();
         if (openid.enable()
                 && openid.config().issuerUrl().isEmpty()
-                && !findings.unreadWithin("features.openidConnect")) {
-            findings.problem(
+                && !diagnostics.unreadWithin("features.openidConnect")) {
+            diagnostics.problem(
                     "features.openidConnect", "requires config.issuerUrl", "Example: https://login.example.com");
         }
     }
 
     /** The API server refuses to start with both a configuration file and OpenID Connect flags. */
-    private static void oneAuthenticationSource(KubeOneCluster cluster, Findings findings) {
+    private static void oneAuthenticationSource(KubeOneCluster cluster, Diagnostics diagnostics) {
         var feature = cluster.features().authenticationConfiguration();
-        if (!feature.enable() || findings.unreadWithin(AUTHENTICATION_CONFIGURATION)) {
+        if (!feature.enable() || diagnostics.unreadWithin(AUTHENTICATION_CONFIGURATION)) {
             return;
         }
         if (feature.configFilePath().isEmpty()) {
-            findings.problem(
+            diagnostics.problem(
                     AUTHENTICATION_CONFIGURATION,
                     "requires configFilePath",
                     "Set it to an AuthenticationConfiguration");
         }
         if (cluster.features().openidConnect().enable()) {
-            findings.problem(
+            diagnostics.problem(
                     AUTHENTICATION_CONFIGURATION,
                     "cannot be combined with features.openidConnect",
                     "Move the provider to the file's jwt list");
@@ -124,16 +124,16 @@ final class FeatureRules {
     }
 
     /** The flag would overwrite the built-in feature gates. */
-    private static void featureGateConflict(KubeOneCluster cluster, Findings findings) {
+    private static void featureGateConflict(KubeOneCluster cluster, Diagnostics diagnostics) {
         ControlPlaneComponents components = cluster.controlPlaneComponents();
-        refuse("controllerManager", components.controllerManager(), findings);
-        refuse("scheduler", components.scheduler(), findings);
-        refuse("apiServer", components.apiServer(), findings);
+        refuse("controllerManager", components.controllerManager(), diagnostics);
+        refuse("scheduler", components.scheduler(), diagnostics);
+        refuse("apiServer", components.apiServer(), diagnostics);
     }
 
-    private static void refuse(String name, ControlPlaneComponents.Component component, Findings findings) {
+    private static void refuse(String name, ControlPlaneComponents.Component component, Diagnostics diagnostics) {
         if (component.flags().containsKey(FLAG)) {
-            findings.problem(
+            diagnostics.problem(
                     "controlPlaneComponents." + name + ".flags." + FLAG,
                     "feature gates cannot be set as a flag",
                     "Move them to featureGates");
@@ -141,13 +141,13 @@ final class FeatureRules {
     }
 
     /** etcd fails to start if the retention is invalid for the compaction mode. */
-    private static void compactionRetention(KubeOneCluster cluster, Findings findings) {
+    private static void compactionRetention(KubeOneCluster cluster, Diagnostics diagnostics) {
         ControlPlaneComponents.Etcd etcd = cluster.controlPlaneComponents().etcd();
         String retention = etcd.autoCompactionRetention();
         boolean number = retention.matches("[0-9]{1,15}");
         boolean good = etcd.autoCompactionMode().equals("revision") ? number : number || Quantities.duration(retention);
-        if (!etcd.autoCompactionMode().isEmpty() && !good && !findings.unreadWithin("controlPlaneComponents.etcd")) {
-            findings.problem(
+        if (!etcd.autoCompactionMode().isEmpty() && !good && !diagnostics.unreadWithin("controlPlaneComponents.etcd")) {
+            diagnostics.problem(
                     "controlPlaneComponents.etcd" + (retention.isEmpty() ? "" : ".autoCompactionRetention"),
                     "expected " + (etcd.autoCompactionMode().equals("revision") ? "" : "a duration or ")
                             + "an integer for autoCompactionRetention, got " + DisplayValue.quoted(retention),

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.rules;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.model.manifest.CustomFile;
 import dev.kubeone.model.manifest.Hooks;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -20,33 +20,33 @@ final class HookRules {
 
     private HookRules() {}
 
-    private static void wellDefined(KubeOneCluster cluster, Findings findings) {
+    private static void wellDefined(KubeOneCluster cluster, Diagnostics diagnostics) {
         for (var point : Hooks.Point.values()) {
             var hooks = cluster.hooks().at(point);
             var names = new HashSet<String>();
             for (var n = 0; n < hooks.size(); n++) {
                 var path = "hooks." + point + "[" + n + "]";
-                if (findings.unreadWithin(path)) {
+                if (diagnostics.unreadWithin(path)) {
                     continue;
                 }
                 if (!names.add(hooks.get(n).name())) {
-                    findings.problem(path + ".name", "is already in use", "Choose another name");
+                    diagnostics.problem(path + ".name", "is already in use", "Choose another name");
                 }
-                action(hooks.get(n), path, findings);
+                action(hooks.get(n), path, diagnostics);
             }
         }
     }
 
-    private static void action(Hooks.Hook hook, String path, Findings findings) {
+    private static void action(Hooks.Hook hook, String path, Diagnostics diagnostics) {
         if (hook.script().isBlank() == hook.fromCronJob().isEmpty()) {
-            findings.problem(path, "requires exactly one of script and fromCronJob", "");
+            diagnostics.problem(path, "requires exactly one of script and fromCronJob", "");
         } else if (hook.script().indexOf(0) >= 0 || SecretHeuristics.inText(hook.script())) {
-            findings.problem(
+            diagnostics.problem(
                     path + ".script",
                     "contains a private key, a password in a URL, or binary data",
                     "Write the secret to the hosts with files[].secret, and read that file in the script");
         } else if (hook.script().getBytes(StandardCharsets.UTF_8).length > CustomFile.LARGEST) {
-            findings.problem(path + ".script", "is larger than " + CustomFile.LARGEST + " bytes", "");
+            diagnostics.problem(path + ".script", "is larger than " + CustomFile.LARGEST + " bytes", "");
         }
     }
 }

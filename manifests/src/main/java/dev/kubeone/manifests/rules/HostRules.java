@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.rules;
 
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.DisplayValue;
-import dev.kubeone.manifests.schema.Findings;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.network.IpAddress;
@@ -58,14 +58,14 @@ final class HostRules {
     private HostRules() {}
 
     /** A cluster requires at least one control plane machine. */
-    private static void atLeastOneControlPlane(KubeOneCluster cluster, Findings findings) {
+    private static void atLeastOneControlPlane(KubeOneCluster cluster, Diagnostics diagnostics) {
         boolean hosts = !cluster.controlPlane().hosts().isEmpty();
         boolean sets = !cluster.controlPlane().nodeSets().isEmpty();
-        if (!hosts && !sets && !findings.unreadWithin("controlPlane")) {
-            findings.problem("controlPlane.hosts", "at least one control plane host is required", "");
+        if (!hosts && !sets && !diagnostics.unreadWithin("controlPlane")) {
+            diagnostics.problem("controlPlane.hosts", "at least one control plane host is required", "");
         }
         if (hosts && sets) {
-            findings.problem(
+            diagnostics.problem(
                     "controlPlane.nodeSets",
                     "cannot be combined with controlPlane.hosts",
                     "Set either hosts or nodeSets");
@@ -73,11 +73,11 @@ final class HostRules {
     }
 
     /** Warns about an even number of etcd members, which tolerates no more failures than one member fewer. */
-    private static void oddControlPlanes(KubeOneCluster cluster, Findings findings) {
+    private static void oddControlPlanes(KubeOneCluster cluster, Diagnostics diagnostics) {
         int hosts = cluster.controlPlane().hosts().size();
         if (hosts > 0 && hosts % 2 == 0) {
             int survived = hosts / 2 - 1;
-            findings.warning(
+            diagnostics.warning(
                     "controlPlane.hosts",
                     hosts + " control planes tolerate the loss of " + survived + ", the same as " + (hosts - 1)
                             + "; use an odd number");
@@ -85,7 +85,7 @@ final class HostRules {
     }
 
     /** The cluster is initialized on a single host, which must be a control plane. */
-    private static void atMostOneLeader(KubeOneCluster cluster, Findings findings) {
+    private static void atMostOneLeader(KubeOneCluster cluster, Diagnostics diagnostics) {
         List<PlacedHost> leaders = PlacedHost.of(cluster).stream()
                 .filter(placed -> placed.host().isLeader())
                 .toList();
@@ -94,9 +94,9 @@ final class HostRules {
                 .toList();
         for (PlacedHost leader : leaders) {
             if (!controlPlanes.contains(leader)) {
-                findings.problem(leader.field("isLeader"), "a worker cannot be the leader", "Remove the field");
+                diagnostics.problem(leader.field("isLeader"), "a worker cannot be the leader", "Remove the field");
             } else if (!leader.equals(controlPlanes.get(0))) {
-                findings.problem(
+                diagnostics.problem(
                         leader.field("isLeader"),
                         controlPlanes.get(0).path() + " is already the leader",
                         "Set isLeader on only one control plane");
@@ -105,13 +105,14 @@ final class HostRules {
     }
 
     /** A host needs at least one address. Each address defaults to the other. */
-    private static void hostHasAddress(KubeOneCluster cluster, Findings findings) {
+    private static void hostHasAddress(KubeOneCluster cluster, Diagnostics diagnostics) {
         for (PlacedHost placed : PlacedHost.of(cluster)) {
             boolean addressed = !placed.host().publicAddress().isEmpty();
-            boolean unread =
-                    findings.unread(placed.field("publicAddress")) || findings.unread(placed.field("privateAddress"));
+            boolean unread = diagnostics.unread(placed.field("publicAddress"))
+                    || diagnostics.unread(placed.field("privateAddress"));
             if (!addressed && !unread) {
-                findings.problem(placed.path(), "the host has no address", "Set publicAddress, privateAddress or both");
+                diagnostics.problem(
+                        placed.path(), "the host has no address", "Set publicAddress, privateAddress or both");
             }
         }
     }
@@ -120,15 +121,15 @@ final class HostRules {
      * Host addresses and names must be unique. Hosts can share a public address if their SSH ports differ, for example
      * behind a NAT router.
      */
-    private static void distinctHosts(KubeOneCluster cluster, Findings findings) {
+    private static void distinctHosts(KubeOneCluster cluster, Diagnostics diagnostics) {
         List<PlacedHost> hosts = PlacedHost.of(cluster);
         Set<String> told = new HashSet<>();
-        unique(hosts, "hostname", host -> List.of(host.hostname()), new HashSet<>(), findings);
-        unique(hosts, "publicAddress", host -> List.of(dialled(host)), told, findings);
+        unique(hosts, "hostname", host -> List.of(host.hostname()), new HashSet<>(), diagnostics);
+        unique(hosts, "publicAddress", host -> List.of(dialled(host)), told, diagnostics);
         // The private address may have been defaulted from the public one, in which case the duplicate is already
         // reported.
-        unique(hosts, "privateAddress", host -> List.of(host.privateAddress()), told, findings);
-        unique(hosts, "ipv6Addresses", HostConfig::ipv6Addresses, new HashSet<>(), findings);
+        unique(hosts, "privateAddress", host -> List.of(host.privateAddress()), told, diagnostics);
+        unique(hosts, "ipv6Addresses", HostConfig::ipv6Addresses, new HashSet<>(), diagnostics);
     }
 
     private static void unique(
@@ -136,14 +137,16 @@ final class HostRules {
             String field,
             Function<HostConfig, List<String>> values,
             Set<String> told,
-            Findings findings) {
+            Diagnostics diagnostics) {
         Map<Object, String> owners = new HashMap<>();
         for (PlacedHost placed : hosts) {
             for (String value : values.apply(placed.host())) {
                 String owner = value.isEmpty() ? null : owners.putIfAbsent(same(value), placed.path());
-                if (owner != null && !findings.unread(placed.field(field)) && told.add(owner + " " + placed.path())) {
+                if (owner != null
+                        && !diagnostics.unread(placed.field(field))
+                        && told.add(owner + " " + placed.path())) {
                     String message = owner + " has the same " + field + " " + DisplayValue.quoted(value);
-                    findings.problem(placed.field(field), message, "");
+                    diagnostics.problem(placed.field(field), message, "");
                 }
             }
         }
@@ -163,7 +166,7 @@ final class HostRules {
      * Rejects fields that have no effect without another field. No rule requires a key or an agent, because the agent is
      * the default.
      */
-    private static void dependentFields(KubeOneCluster cluster, Findings findings) {
+    private static void dependentFields(KubeOneCluster cluster, Diagnostics diagnostics) {
         for (PlacedHost placed : PlacedHost.of(cluster)) {
             HostConfig host = placed.host();
             goesWith(
@@ -172,19 +175,35 @@ final class HostRules {
                     host.sshPrivateKeyPassphrase(),
                     "sshPrivateKeyFile",
                     host.sshPrivateKeyFile(),
-                    findings);
+                    diagnostics);
             goesWith(
-                    placed, "sshCertFile", host.sshCertFile(), "sshPrivateKeyFile", host.sshPrivateKeyFile(), findings);
+                    placed,
+                    "sshCertFile",
+                    host.sshCertFile(),
+                    "sshPrivateKeyFile",
+                    host.sshPrivateKeyFile(),
+                    diagnostics);
             goesWith(
-                    placed, "bastionPrivateKeyFile", host.bastionPrivateKeyFile(), "bastion", host.bastion(), findings);
-            goesWith(placed, "bastionHostPublicKey", host.bastionHostPublicKey(), "bastion", host.bastion(), findings);
+                    placed,
+                    "bastionPrivateKeyFile",
+                    host.bastionPrivateKeyFile(),
+                    "bastion",
+                    host.bastion(),
+                    diagnostics);
+            goesWith(
+                    placed,
+                    "bastionHostPublicKey",
+                    host.bastionHostPublicKey(),
+                    "bastion",
+                    host.bastion(),
+                    diagnostics);
         }
     }
 
     private static void goesWith(
-            PlacedHost placed, String field, String value, String needed, String other, Findings findings) {
-        if (!value.isEmpty() && other.isEmpty() && !findings.unread(placed.field(needed))) {
-            findings.problem(
+            PlacedHost placed, String field, String value, String needed, String other, Diagnostics diagnostics) {
+        if (!value.isEmpty() && other.isEmpty() && !diagnostics.unread(placed.field(needed))) {
+            diagnostics.problem(
                     placed.field(field), "has no effect without " + needed, "Set " + needed + ", or remove this field");
         }
     }

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.rules;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.DynamicWorker;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -64,15 +64,15 @@ final class MachineRules {
     private MachineRules() {}
 
     /** Only some providers can provision control plane machines. */
-    private static void nodeSetProvider(KubeOneCluster cluster, Findings findings) {
+    private static void nodeSetProvider(KubeOneCluster cluster, Diagnostics diagnostics) {
         CloudProvider provider = cluster.cloudProvider();
         boolean aws = provider.aws() != null && provider.aws().controlPlane() != null;
         boolean hetzner = provider.hetzner() != null && provider.hetzner().controlPlane() != null;
         boolean kubevirt = provider.kubevirt() != null && provider.kubevirt().controlPlane() != null;
         boolean openstack = provider.openstack() != null && provider.openstack().controlPlane() != null;
         boolean sets = !cluster.controlPlane().nodeSets().isEmpty();
-        if (sets && !aws && !hetzner && !kubevirt && !openstack && !findings.unreadWithin("cloudProvider")) {
-            findings.problem(
+        if (sets && !aws && !hetzner && !kubevirt && !openstack && !diagnostics.unreadWithin("cloudProvider")) {
+            diagnostics.problem(
                     "controlPlane.nodeSets",
                     "the provider is not configured to provision control plane machines",
                     "Use controlPlane.hosts, or set the controlPlane block of aws, hetzner, kubevirt or openstack");
@@ -80,12 +80,12 @@ final class MachineRules {
     }
 
     /** An even number of etcd members tolerates no more failures than one member fewer. */
-    private static void oddNodeSets(KubeOneCluster cluster, Findings findings) {
+    private static void oddNodeSets(KubeOneCluster cluster, Diagnostics diagnostics) {
         int machines = cluster.controlPlane().nodeSets().stream()
                 .mapToInt(NodeSet::replicas)
                 .sum();
-        if (machines > 0 && machines % 2 == 0 && !findings.unreadWithin("controlPlane.nodeSets")) {
-            findings.problem(
+        if (machines > 0 && machines % 2 == 0 && !diagnostics.unreadWithin("controlPlane.nodeSets")) {
+            diagnostics.problem(
                     "controlPlane.nodeSets",
                     "the number of control plane machines must be odd, got " + machines,
                     "Use 1, 3 or 5");
@@ -93,26 +93,27 @@ final class MachineRules {
     }
 
     /** Machines cannot be provisioned without a cloud provider. */
-    private static void noMachinesWithoutProvider(KubeOneCluster cluster, Findings findings) {
+    private static void noMachinesWithoutProvider(KubeOneCluster cluster, Diagnostics diagnostics) {
         if (!cluster.cloudProvider().name().equals("none")) {
             return;
         }
         if (Boolean.TRUE.equals(cluster.machineController().deploy())) {
-            findings.problem("machineController.deploy", "is not supported with the none provider", "Remove the field");
+            diagnostics.problem(
+                    "machineController.deploy", "is not supported with the none provider", "Remove the field");
         }
         if (Boolean.TRUE.equals(cluster.operatingSystemManager().deploy())) {
-            findings.problem(
+            diagnostics.problem(
                     "operatingSystemManager.deploy", "is not supported with the none provider", "Remove the field");
         }
     }
 
     /** operating-system-manager configures the machines that machine-controller provisions. */
-    private static void systemManagerNeedsController(KubeOneCluster cluster, Findings findings) {
+    private static void systemManagerNeedsController(KubeOneCluster cluster, Diagnostics diagnostics) {
         boolean manager = Boolean.TRUE.equals(cluster.operatingSystemManager().deploy());
         boolean controller = Boolean.TRUE.equals(cluster.machineController().deploy());
         boolean none = cluster.cloudProvider().name().equals("none");
-        if (manager && !controller && !none && !findings.unreadWithin("machineController")) {
-            findings.problem(
+        if (manager && !controller && !none && !diagnostics.unreadWithin("machineController")) {
+            diagnostics.problem(
                     "operatingSystemManager.deploy",
                     "operating-system-manager requires machine-controller",
                     "Deploy both or neither");
@@ -120,12 +121,12 @@ final class MachineRules {
     }
 
     /** Dynamic workers are provisioned only by machine-controller or Cluster API. */
-    private static void dynamicWorkersNeedController(KubeOneCluster cluster, Findings findings) {
+    private static void dynamicWorkersNeedController(KubeOneCluster cluster, Diagnostics diagnostics) {
         boolean controller = Boolean.TRUE.equals(cluster.machineController().deploy());
-        boolean unsure = findings.unreadWithin("machineController") || findings.unreadWithin("cloudProvider");
+        boolean unsure = diagnostics.unreadWithin("machineController") || diagnostics.unreadWithin("cloudProvider");
         boolean needed = cluster.dynamicWorkers().stream().anyMatch(DynamicWorker::ofMachineController);
         if (needed && !controller && !unsure) {
-            findings.problem(
+            diagnostics.problem(
                     "dynamicWorkers",
                     "requires machine-controller, which is not deployed",
                     "Use staticWorkers, set machineController.deploy, or reference Cluster API templates under "
@@ -134,36 +135,36 @@ final class MachineRules {
     }
 
     /** MachineDeployments and node sets are identified by name. */
-    private static void distinctWorkerSets(KubeOneCluster cluster, Findings findings) {
+    private static void distinctWorkerSets(KubeOneCluster cluster, Diagnostics diagnostics) {
         unique(
                 "dynamicWorkers",
                 cluster.dynamicWorkers().stream().map(DynamicWorker::name).toList(),
-                findings);
+                diagnostics);
         unique(
                 "controlPlane.nodeSets",
                 cluster.controlPlane().nodeSets().stream().map(NodeSet::name).toList(),
-                findings);
+                diagnostics);
     }
 
-    private static void unique(String path, List<String> names, Findings findings) {
+    private static void unique(String path, List<String> names, Diagnostics diagnostics) {
         for (int i = 0; i < names.size(); i++) {
             int first = names.indexOf(names.get(i));
             if (!names.get(i).isEmpty() && first < i) {
-                findings.problem(
+                diagnostics.problem(
                         path + "[" + i + "].name", path + "[" + first + "] has the same name", "Choose another name");
             }
         }
     }
 
     /** Warns that the default profiles of operating-system-manager hard-code the kubelet's {@code clusterDomain}. */
-    private static void serviceDomainOfMachines(KubeOneCluster cluster, Findings findings) {
+    private static void serviceDomainOfMachines(KubeOneCluster cluster, Diagnostics diagnostics) {
         String domain = cluster.clusterNetwork().serviceDomainName();
         List<String> sets = cluster.dynamicWorkers().stream()
                 .filter(MachineRules::usesDefaultProfile)
                 .map(DynamicWorker::name)
                 .toList();
         if (!sets.isEmpty() && !domain.isEmpty() && !domain.equals(PROFILES_DOMAIN)) {
-            findings.warning(
+            diagnostics.warning(
                     "clusterNetwork.serviceDomainName",
                     "pods on the machines of " + String.join(", ", sets) + " will not resolve short Service names,"
                             + " because the default profiles of operating-system-manager always use " + PROFILES_DOMAIN

@@ -2,8 +2,8 @@ package dev.kubeone.manifests.rules;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.DisplayValue;
-import dev.kubeone.manifests.schema.Findings;
 import dev.kubeone.model.manifest.CustomFile;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.OwnedSettings;
@@ -36,87 +36,91 @@ final class NodeFileRules {
     private NodeFileRules() {}
 
     /** The general fields of the kubelet and kube-proxy are written as they are, after the others. */
-    private static void extraConfigFree(KubeOneCluster cluster, Findings findings) {
+    private static void extraConfigFree(KubeOneCluster cluster, Diagnostics diagnostics) {
         extraConfigFree(
                 "kubeletConfig.extraConfig",
                 "",
                 cluster.kubeletConfig().extraConfig(),
                 OwnedSettings::kubelet,
-                findings);
+                diagnostics);
         for (PlacedHost placed : PlacedHost.of(cluster)) {
             extraConfigFree(
                     placed.field("kubelet.extraConfig"),
                     "",
                     placed.host().kubelet().extraConfig(),
                     OwnedSettings::kubelet,
-                    findings);
+                    diagnostics);
         }
         extraConfigFree(
-                PROXY, "", cluster.clusterNetwork().kubeProxy().extraConfig(), OwnedSettings::kubeProxy, findings);
+                PROXY, "", cluster.clusterNetwork().kubeProxy().extraConfig(), OwnedSettings::kubeProxy, diagnostics);
     }
 
     private static void extraConfigFree(
-            String root, String prefix, Map<?, ?> fields, Function<String, Optional<String>> owned, Findings findings) {
+            String root,
+            String prefix,
+            Map<?, ?> fields,
+            Function<String, Optional<String>> owned,
+            Diagnostics diagnostics) {
         fields.forEach((name, value) -> {
             var path = prefix + name;
             var instead = owned.apply(path);
             if (instead.isPresent()) {
-                findings.problem(root + "." + path, "cannot be set here", instead.get());
+                diagnostics.problem(root + "." + path, "cannot be set here", instead.get());
             } else if (value instanceof Map<?, ?> below) {
-                extraConfigFree(root, path + ".", below, owned, findings);
+                extraConfigFree(root, path + ".", below, owned, diagnostics);
             } else if (String.valueOf(value).contains("sealed:")) {
-                findings.problem(
+                diagnostics.problem(
                         root + "." + path, "looks like a secret, which this field cannot contain", "Remove it");
             }
         });
     }
 
     /** Each host must get one content for each path. */
-    private static void filesWellDefined(KubeOneCluster cluster, Findings findings) {
+    private static void filesWellDefined(KubeOneCluster cluster, Diagnostics diagnostics) {
         for (int i = 0; i < cluster.files().size(); i++) {
             var path = "files[" + i + "]";
-            if (!findings.unreadWithin(path)) {
+            if (!diagnostics.unreadWithin(path)) {
                 var file = cluster.files().get(i);
-                content(file, path, findings);
-                place(cluster, file, cluster.files().subList(0, i), path, findings);
+                content(file, path, diagnostics);
+                place(cluster, file, cluster.files().subList(0, i), path, diagnostics);
             }
         }
     }
 
-    private static void content(CustomFile file, String path, Findings findings) {
+    private static void content(CustomFile file, String path, Diagnostics diagnostics) {
         if (Stream.of(file.source(), file.content(), file.secret())
                         .filter(text -> !text.isEmpty())
                         .count()
                 != 1) {
-            findings.problem(path, "requires exactly one of source, content and secret", "");
+            diagnostics.problem(path, "requires exactly one of source, content and secret", "");
         } else if (file.content().indexOf(0) >= 0 || SecretHeuristics.inText(file.content())) {
-            findings.problem(
+            diagnostics.problem(
                     path + ".content",
                     "contains a private key, a password in a URL, or binary data",
                     "Use secret instead of content");
         } else if (file.content().getBytes(UTF_8).length > CustomFile.LARGEST) {
-            findings.problem(path + ".content", "is larger than " + CustomFile.LARGEST + " bytes", "");
+            diagnostics.problem(path + ".content", "is larger than " + CustomFile.LARGEST + " bytes", "");
         }
     }
 
     private static void place(
-            KubeOneCluster cluster, CustomFile file, List<CustomFile> earlier, String path, Findings findings) {
+            KubeOneCluster cluster, CustomFile file, List<CustomFile> earlier, String path, Diagnostics diagnostics) {
         if (!file.path().matches("(/[^/\\s]+)+") || file.path().contains("/./")) {
-            findings.problem(path + ".path", "must be the plain path of a file, without spaces", "");
+            diagnostics.problem(path + ".path", "must be the plain path of a file, without spaces", "");
         } else if (OwnedSettings.file(file.path())) {
-            findings.problem(
+            diagnostics.problem(
                     path + ".path",
                     "runs or kubeadm write this file",
                     "Use the manifest's fields for it; containerd also reads /etc/containerd/conf.d/*.toml");
         } else if (earlier.stream()
                 .anyMatch(other -> other.path().equals(file.path()) && shareHost(cluster, file, other))) {
-            findings.problem(path + ".path", "an earlier file has the same path on the same host", "");
+            diagnostics.problem(path + ".path", "an earlier file has the same path on the same host", "");
         }
         file.hosts().stream()
                 .filter(name -> !name.equals(CustomFile.CONTROL_PLANE) && !name.equals(CustomFile.WORKERS))
                 .filter(name -> !cluster.hasHost(name))
                 .findFirst()
-                .ifPresent(name -> findings.problem(
+                .ifPresent(name -> diagnostics.problem(
                         path + ".hosts",
                         "no host is called " + DisplayValue.quoted(name),
                         "Use controlPlane, workers, or the hostname or address of a host"));

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.rules;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.KubeletConfig;
@@ -47,12 +47,12 @@ final class NodeRules {
     private NodeRules() {}
 
     /** Kubernetes 1.25 removed the legacy control plane taint. */
-    private static void noMasterTaint(KubeOneCluster cluster, Findings findings) {
+    private static void noMasterTaint(KubeOneCluster cluster, Diagnostics diagnostics) {
         for (PlacedHost placed : PlacedHost.of(cluster)) {
             List<Taint> taints = placed.host().taints();
             for (int i = 0; i < taints.size(); i++) {
                 if (OLD.equals(taints.get(i).key())) {
-                    findings.problem(
+                    diagnostics.problem(
                             placed.field("taints[" + i + "].key"),
                             OLD + " was removed in Kubernetes 1.25",
                             "Use node-role.kubernetes.io/control-plane");
@@ -62,7 +62,7 @@ final class NodeRules {
     }
 
     /** The API server rejects a node that has two taints with the same key and effect. */
-    private static void distinctTaints(KubeOneCluster cluster, Findings findings) {
+    private static void distinctTaints(KubeOneCluster cluster, Diagnostics diagnostics) {
         for (PlacedHost placed : PlacedHost.of(cluster)) {
             Set<String> seen = new HashSet<>();
             List<Taint> taints = placed.host().taints();
@@ -70,7 +70,7 @@ final class NodeRules {
                 Taint taint = taints.get(i);
                 boolean complete = !taint.key().isEmpty() && !taint.effect().isEmpty();
                 if (complete && !seen.add(taint.key() + ":" + taint.effect())) {
-                    findings.problem(
+                    diagnostics.problem(
                             placed.field("taints[" + i + "]"),
                             "duplicate taint " + taint.key() + ":" + taint.effect(),
                             "Remove one of them");
@@ -80,18 +80,18 @@ final class NodeRules {
     }
 
     /** A key with a trailing dash removes a label or annotation, so a value would be meaningless. */
-    private static void removalHasNoValue(KubeOneCluster cluster, Findings findings) {
+    private static void removalHasNoValue(KubeOneCluster cluster, Diagnostics diagnostics) {
         for (PlacedHost placed : PlacedHost.of(cluster)) {
-            removalHasNoValue(placed.field("labels"), placed.host().labels(), findings);
-            removalHasNoValue(placed.field("annotations"), placed.host().annotations(), findings);
+            removalHasNoValue(placed.field("labels"), placed.host().labels(), diagnostics);
+            removalHasNoValue(placed.field("annotations"), placed.host().annotations(), diagnostics);
         }
     }
 
-    private static void removalHasNoValue(String path, Map<String, String> entries, Findings findings) {
+    private static void removalHasNoValue(String path, Map<String, String> entries, Diagnostics diagnostics) {
         entries.forEach((key, value) -> {
             if (key.endsWith("-") && !value.isEmpty()) {
                 String place = YamlPath.written(path).key(key).text();
-                findings.problem(
+                diagnostics.problem(
                         place,
                         "a key with a trailing - marks a removal and cannot have a value",
                         "Use " + key + ": \"\"");
@@ -100,26 +100,26 @@ final class NodeRules {
     }
 
     /** The kubelet fails to start unless the low image GC threshold is below the high threshold. */
-    private static void kubeletGcThresholds(KubeOneCluster cluster, Findings findings) {
+    private static void kubeletGcThresholds(KubeOneCluster cluster, Diagnostics diagnostics) {
         KubeletConfig all = cluster.kubeletConfig();
-        kubeletGcThresholds("kubeletConfig", all, KubeletConfig.DEFAULTS, findings);
+        kubeletGcThresholds("kubeletConfig", all, KubeletConfig.DEFAULTS, diagnostics);
         for (PlacedHost placed : PlacedHost.of(cluster)) {
-            kubeletGcThresholds(placed.field("kubelet"), placed.host().kubelet(), all, findings);
+            kubeletGcThresholds(placed.field("kubelet"), placed.host().kubelet(), all, diagnostics);
         }
     }
 
     /** @param other the fallback for unset values */
     private static void kubeletGcThresholds(
-            String path, KubeletConfig kubelet, KubeletConfig other, Findings findings) {
+            String path, KubeletConfig kubelet, KubeletConfig other, Diagnostics diagnostics) {
         Integer low = kubelet.imageGCLowThresholdPercent();
         Integer high = kubelet.imageGCHighThresholdPercent();
         int effectiveLow = first(low, other.imageGCLowThresholdPercent(), 80);
         int effectiveHigh = first(high, other.imageGCHighThresholdPercent(), 85);
         boolean given = low != null || high != null;
-        if (given && effectiveLow >= effectiveHigh && !findings.unreadWithin(path)) {
+        if (given && effectiveLow >= effectiveHigh && !diagnostics.unreadWithin(path)) {
             String field = low == null ? HIGH : LOW;
             String message = "the low threshold " + effectiveLow + " is not below the high threshold " + effectiveHigh;
-            findings.problem(path + "." + field, message, "");
+            diagnostics.problem(path + "." + field, message, "");
         }
     }
 

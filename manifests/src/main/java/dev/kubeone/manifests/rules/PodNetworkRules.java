@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.rules;
 
 import dev.kubeone.catalog.releases.KubernetesVersion;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.KubeProxy;
@@ -68,33 +68,34 @@ final class PodNetworkRules {
     private PodNetworkRules() {}
 
     /** Nodes do not become Ready without a CNI plugin, so an ambiguous choice is an error. */
-    private static void exactlyOneCni(KubeOneCluster cluster, Findings findings) {
+    private static void exactlyOneCni(KubeOneCluster cluster, Diagnostics diagnostics) {
         List<String> named = cluster.clusterNetwork().cni().named();
-        if (named.isEmpty() && !findings.unreadWithin(CNI)) {
-            findings.problem(
+        if (named.isEmpty() && !diagnostics.unreadWithin(CNI)) {
+            diagnostics.problem(
                     CNI,
                     "exactly one CNI plugin must be set",
                     "To deploy your own plugin as an addon, set external: {}");
         }
         for (String other : named.subList(Math.min(1, named.size()), named.size())) {
-            findings.problem(CNI + "." + other, "cannot be combined with " + named.get(0), "Set only one CNI plugin");
+            diagnostics.problem(
+                    CNI + "." + other, "cannot be combined with " + named.get(0), "Set only one CNI plugin");
         }
     }
 
     /** kube-proxy runs in exactly one mode. */
-    private static void kubeProxyModes(KubeOneCluster cluster, Findings findings) {
+    private static void kubeProxyModes(KubeOneCluster cluster, Diagnostics diagnostics) {
         KubeProxy proxy = cluster.clusterNetwork().kubeProxy();
         if (Stream.of(proxy.ipvs(), proxy.iptables(), proxy.nftables())
                         .filter(Objects::nonNull)
                         .count()
                 > 1) {
-            findings.problem(
+            diagnostics.problem(
                     "clusterNetwork.kubeProxy",
                     "ipvs, iptables and nftables are mutually exclusive",
                     "Set only one mode");
         }
         if (proxy.ipvs() != null && deprecated(cluster.versions().kubernetes())) {
-            findings.warning(
+            diagnostics.warning(
                     "clusterNetwork.kubeProxy.ipvs",
                     "this mode is deprecated as of Kubernetes 1.35 and will be removed in 1.43; use nftables instead");
         }
@@ -107,9 +108,9 @@ final class PodNetworkRules {
     }
 
     /** Weave Net has been unmaintained since 2024, and its last release does not work with current Kubernetes versions. */
-    private static void noWeaveNet(KubeOneCluster cluster, Findings findings) {
+    private static void noWeaveNet(KubeOneCluster cluster, Diagnostics diagnostics) {
         if (cluster.clusterNetwork().cni().weaveNet() != null) {
-            findings.problem(
+            diagnostics.problem(
                     "clusterNetwork.cni.weaveNet",
                     "Weave Net is no longer maintained and cannot be installed",
                     "Use cilium or canal, or set external: {} and deploy your own CNI plugin");
@@ -117,11 +118,11 @@ final class PodNetworkRules {
     }
 
     /** Both DNS caches would listen on the same address. */
-    private static void localRedirectAlone(KubeOneCluster cluster, Findings findings) {
+    private static void localRedirectAlone(KubeOneCluster cluster, Diagnostics diagnostics) {
         Cni.Cilium cilium = cluster.clusterNetwork().cni().cilium();
         boolean redirect = cilium != null && cilium.enableLocalRedirectPolicy();
         if (redirect && cluster.features().nodeLocalDNS().deploy()) {
-            findings.problem(
+            diagnostics.problem(
                     "clusterNetwork.cni.cilium.enableLocalRedirectPolicy",
                     "deploys a DNS cache that conflicts with features.nodeLocalDNS",
                     "Set features: {nodeLocalDNS: {deploy: false}}");
@@ -129,11 +130,11 @@ final class PodNetworkRules {
     }
 
     /** Cilium and kube-proxy would both handle the same Service traffic. */
-    private static void replacementWithoutKubeProxy(KubeOneCluster cluster, Findings findings) {
+    private static void replacementWithoutKubeProxy(KubeOneCluster cluster, Diagnostics diagnostics) {
         Cni.Cilium cilium = cluster.clusterNetwork().cni().cilium();
         boolean replaces = cilium != null && cilium.replacesKubeProxy();
         if (replaces && !cluster.clusterNetwork().kubeProxy().skipInstallation()) {
-            findings.problem(
+            diagnostics.problem(
                     "clusterNetwork.cni.cilium.kubeProxyReplacement",
                     "replaces kube-proxy, but kube-proxy is enabled",
                     "Set kubeProxy: {skipInstallation: true}");
@@ -141,10 +142,10 @@ final class PodNetworkRules {
     }
 
     /** Cilium's Gateway API support depends on its kube-proxy replacement. */
-    private static void gatewayNeedsReplacement(KubeOneCluster cluster, Findings findings) {
+    private static void gatewayNeedsReplacement(KubeOneCluster cluster, Diagnostics diagnostics) {
         Cni.Cilium cilium = cluster.clusterNetwork().cni().cilium();
         if (cilium != null && cilium.enableGatewayAPI() && !cilium.replacesKubeProxy()) {
-            findings.problem(
+            diagnostics.problem(
                     "clusterNetwork.cni.cilium.enableGatewayAPI",
                     "requires kubeProxyReplacement: strict",
                     "Set it together with kubeProxy.skipInstallation");
@@ -152,10 +153,10 @@ final class PodNetworkRules {
     }
 
     /** Cilium's local redirect policies depend on its kube-proxy replacement. */
-    private static void redirectNeedsReplacement(KubeOneCluster cluster, Findings findings) {
+    private static void redirectNeedsReplacement(KubeOneCluster cluster, Diagnostics diagnostics) {
         Cni.Cilium cilium = cluster.clusterNetwork().cni().cilium();
         if (cilium != null && cilium.enableLocalRedirectPolicy() && !cilium.replacesKubeProxy()) {
-            findings.problem(
+            diagnostics.problem(
                     "clusterNetwork.cni.cilium.enableLocalRedirectPolicy",
                     "requires kubeProxyReplacement: strict",
                     "Set it together with kubeProxy.skipInstallation");
@@ -163,10 +164,10 @@ final class PodNetworkRules {
     }
 
     /** Pods with other name servers would bypass the node-local cache. */
-    private static void oneSourceOfNameServers(KubeOneCluster cluster, Findings findings) {
+    private static void oneSourceOfNameServers(KubeOneCluster cluster, Diagnostics diagnostics) {
         if (!cluster.clusterNetwork().clusterDNS().isEmpty()
                 && cluster.features().nodeLocalDNS().deploy()) {
-            findings.problem(
+            diagnostics.problem(
                     "clusterNetwork.clusterDNS",
                     "cannot be combined with the node-local DNS cache",
                     "Set features.nodeLocalDNS.deploy to false");

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.rules;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.List;
@@ -66,26 +66,26 @@ final class ProviderRules {
     private ProviderRules() {}
 
     /** The provider must be set explicitly. */
-    private static void exactlyOneProvider(KubeOneCluster cluster, Findings findings) {
+    private static void exactlyOneProvider(KubeOneCluster cluster, Diagnostics diagnostics) {
         List<String> named = cluster.cloudProvider().named();
-        if (named.isEmpty() && !findings.unreadWithin(CLOUD_PROVIDER)) {
-            findings.problem(
+        if (named.isEmpty() && !diagnostics.unreadWithin(CLOUD_PROVIDER)) {
+            diagnostics.problem(
                     CLOUD_PROVIDER,
                     "exactly one provider must be set",
                     "For hosts without a cloud provider, set none: {}");
         }
         for (String other : named.subList(Math.min(1, named.size()), named.size())) {
-            findings.problem(
+            diagnostics.problem(
                     CLOUD_PROVIDER + "." + other, "cannot be combined with " + named.get(0), "Set only one provider");
         }
     }
 
     /** The controllers of these providers do not start without a cloud config. */
-    private static void cloudConfigGiven(KubeOneCluster cluster, Findings findings) {
+    private static void cloudConfigGiven(KubeOneCluster cluster, Diagnostics diagnostics) {
         CloudProvider provider = cluster.cloudProvider();
-        boolean given = !provider.cloudConfig().isEmpty() || findings.unread("cloudProvider.cloudConfig");
+        boolean given = !provider.cloudConfig().isEmpty() || diagnostics.unread("cloudProvider.cloudConfig");
         if (NEEDING.contains(provider.name()) && !given) {
-            findings.problem(
+            diagnostics.problem(
                     "cloudProvider." + provider.name(),
                     "requires cloudProvider.cloudConfig",
                     "Set it to env:NAME or file:PATH");
@@ -93,13 +93,13 @@ final class ProviderRules {
     }
 
     /** The vSphere CSI driver does not start without its configuration. */
-    private static void csiConfigGiven(KubeOneCluster cluster, Findings findings) {
+    private static void csiConfigGiven(KubeOneCluster cluster, Diagnostics diagnostics) {
         CloudProvider provider = cluster.cloudProvider();
         boolean needed =
                 provider.name().equals("vsphere") && provider.external() && !provider.disableBundledCSIDrivers();
-        boolean given = !provider.csiConfig().isEmpty() || findings.unread("cloudProvider.csiConfig");
+        boolean given = !provider.csiConfig().isEmpty() || diagnostics.unread("cloudProvider.csiConfig");
         if (needed && !given) {
-            findings.problem(
+            diagnostics.problem(
                     "cloudProvider.vsphere",
                     "requires cloudProvider.csiConfig",
                     "Set it to env:NAME or file:PATH, or set disableBundledCSIDrivers");
@@ -107,18 +107,18 @@ final class ProviderRules {
     }
 
     /** Only the vSphere CSI driver reads {@code csiConfig}. */
-    private static void csiConfigOnlyForVsphere(KubeOneCluster cluster, Findings findings) {
+    private static void csiConfigOnlyForVsphere(KubeOneCluster cluster, Diagnostics diagnostics) {
         CloudProvider provider = cluster.cloudProvider();
         if (!provider.csiConfig().isEmpty() && !provider.named().isEmpty() && provider.vsphere() == null) {
-            findings.problem("cloudProvider.csiConfig", "is supported only for vsphere", "Remove the field");
+            diagnostics.problem("cloudProvider.csiConfig", "is supported only for vsphere", "Remove the field");
         }
     }
 
     /** Configuring a CSI driver that is not deployed is most likely a mistake. */
-    private static void csiConfigOrNoDriver(KubeOneCluster cluster, Findings findings) {
+    private static void csiConfigOrNoDriver(KubeOneCluster cluster, Diagnostics diagnostics) {
         CloudProvider provider = cluster.cloudProvider();
         if (!provider.csiConfig().isEmpty() && provider.disableBundledCSIDrivers()) {
-            findings.problem(
+            diagnostics.problem(
                     "cloudProvider.csiConfig",
                     "has no effect because disableBundledCSIDrivers is set",
                     "Remove one of them");
@@ -126,13 +126,13 @@ final class ProviderRules {
     }
 
     /** Control plane machines on Hetzner are attached to a private network. */
-    private static void hetznerNetworkGiven(KubeOneCluster cluster, Findings findings) {
+    private static void hetznerNetworkGiven(KubeOneCluster cluster, Diagnostics diagnostics) {
         CloudProvider.Hetzner hetzner = cluster.cloudProvider().hetzner();
         if (hetzner != null
                 && hetzner.controlPlane() != null
                 && hetzner.networkID().isEmpty()
-                && !findings.unread("cloudProvider.hetzner.networkID")) {
-            findings.problem(
+                && !diagnostics.unread("cloudProvider.hetzner.networkID")) {
+            diagnostics.problem(
                     "cloudProvider.hetzner",
                     "controlPlane requires networkID",
                     "Set it to the name or ID of the private network");
@@ -140,15 +140,15 @@ final class ProviderRules {
     }
 
     /** Without a load balancer, the address of the API server is not known in advance. */
-    private static void kubevirtEndpointGiven(KubeOneCluster cluster, Findings findings) {
+    private static void kubevirtEndpointGiven(KubeOneCluster cluster, Diagnostics diagnostics) {
         CloudProvider.Kubevirt kubevirt = cluster.cloudProvider().kubevirt();
         boolean balanced = kubevirt != null
                 && kubevirt.controlPlane() != null
                 && kubevirt.controlPlane().loadBalancer() != null;
         boolean sets = kubevirt != null && !cluster.controlPlane().nodeSets().isEmpty();
-        boolean unknown = cluster.apiEndpoint().host().isEmpty() && !findings.unreadWithin("apiEndpoint");
+        boolean unknown = cluster.apiEndpoint().host().isEmpty() && !diagnostics.unreadWithin("apiEndpoint");
         if (sets && !balanced && unknown) {
-            findings.problem(
+            diagnostics.problem(
                     "controlPlane.nodeSets",
                     "the API server address cannot be determined",
                     "Set apiEndpoint.host or cloudProvider.kubevirt.controlPlane.loadBalancer");
@@ -156,10 +156,10 @@ final class ProviderRules {
     }
 
     /** VMware Cloud Director has no cloud controller manager. */
-    private static void noExternalDirector(KubeOneCluster cluster, Findings findings) {
+    private static void noExternalDirector(KubeOneCluster cluster, Diagnostics diagnostics) {
         CloudProvider provider = cluster.cloudProvider();
         if (provider.name().equals("vmwareCloudDirector") && provider.external()) {
-            findings.problem(
+            diagnostics.problem(
                     "cloudProvider.external",
                     "vmwareCloudDirector has no external cloud controller manager",
                     "Remove the field");

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.rules;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.model.manifest.ContainerdRegistry.Auth;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -49,12 +49,12 @@ final class RegistryRules {
     private RegistryRules() {}
 
     /** {@code insecureRegistry} applies only to the registry in {@code overwriteRegistry}. */
-    private static void insecureRegistryIsNamed(KubeOneCluster cluster, Findings findings) {
+    private static void insecureRegistryIsNamed(KubeOneCluster cluster, Diagnostics diagnostics) {
         RegistryConfiguration registry = cluster.registryConfiguration();
-        boolean named =
-                !registry.overwriteRegistry().isEmpty() || findings.unread("registryConfiguration.overwriteRegistry");
+        boolean named = !registry.overwriteRegistry().isEmpty()
+                || diagnostics.unread("registryConfiguration.overwriteRegistry");
         if (registry.insecureRegistry() && !named) {
-            findings.problem(
+            diagnostics.problem(
                     "registryConfiguration.insecureRegistry",
                     "requires overwriteRegistry",
                     "Set it to the insecure registry");
@@ -62,12 +62,12 @@ final class RegistryRules {
     }
 
     /** Two keys for the same registry would write to the same containerd configuration file. */
-    private static void distinctRegistries(KubeOneCluster cluster, Findings findings) {
+    private static void distinctRegistries(KubeOneCluster cluster, Diagnostics diagnostics) {
         Map<String, String> seen = new HashMap<>();
         for (String key : cluster.containerRuntime().containerd().registries().keySet()) {
             String first = seen.putIfAbsent(host(key), key);
             if (first != null) {
-                findings.problem(
+                diagnostics.problem(
                         REGISTRIES.key(key).text(), "refers to the same registry as " + first, "Remove one of them");
             }
         }
@@ -79,18 +79,18 @@ final class RegistryRules {
     }
 
     /** A registry request has a single Authorization header, so only one type of credential can be used. */
-    private static void oneRegistryCredential(KubeOneCluster cluster, Findings findings) {
+    private static void oneRegistryCredential(KubeOneCluster cluster, Diagnostics diagnostics) {
         cluster.containerRuntime().containerd().registries().forEach((key, registry) -> {
             String path = ONE_REGISTRY_CREDENTIAL_PATH.key(key).child("auth").text();
-            if (registry != null && registry.auth() != null && !findings.unreadWithin(path)) {
-                oneRegistryCredential(path, registry.auth(), findings);
+            if (registry != null && registry.auth() != null && !diagnostics.unreadWithin(path)) {
+                oneRegistryCredential(path, registry.auth(), diagnostics);
             }
         });
     }
 
-    private static void oneRegistryCredential(String path, Auth auth, Findings findings) {
+    private static void oneRegistryCredential(String path, Auth auth, Diagnostics diagnostics) {
         if (auth.username().isEmpty() != auth.password().isEmpty()) {
-            findings.problem(path, "username and password must be set together", "Set both or neither");
+            diagnostics.problem(path, "username and password must be set together", "Set both or neither");
             return;
         }
         long kinds = Stream.of(auth.username(), auth.auth(), auth.identityToken())
@@ -98,16 +98,16 @@ final class RegistryRules {
                 .count();
         if (kinds != 1) {
             String hint = "Set username and password, or auth, or identityToken";
-            findings.problem(path, "exactly one type of credential is required, got " + kinds, hint);
+            diagnostics.problem(path, "exactly one type of credential is required, got " + kinds, hint);
         }
     }
 
     /** Warns about the deprecated {@code caBundle} field. */
-    private static void oldCaBundle(KubeOneCluster cluster, Findings findings) {
+    private static void oldCaBundle(KubeOneCluster cluster, Diagnostics diagnostics) {
         if (!cluster.caBundle().isEmpty()) {
             boolean other =
                     !cluster.caBundle().equals(cluster.certificateAuthority().bundle());
-            findings.warning(
+            diagnostics.warning(
                     "caBundle",
                     "is deprecated in favor of certificateAuthority.bundle"
                             + (other ? ", which takes precedence" : ""));
@@ -115,10 +115,10 @@ final class RegistryRules {
     }
 
     /** Warns that the inline bundle is ignored if a file is also set. */
-    private static void oneTrustSource(KubeOneCluster cluster, Findings findings) {
+    private static void oneTrustSource(KubeOneCluster cluster, Diagnostics diagnostics) {
         if (!cluster.certificateAuthority().file().isEmpty()
                 && !cluster.certificateAuthority().bundle().isEmpty()) {
-            findings.warning("certificateAuthority.file", "takes precedence over certificateAuthority.bundle");
+            diagnostics.warning("certificateAuthority.file", "takes precedence over certificateAuthority.bundle");
         }
     }
 }

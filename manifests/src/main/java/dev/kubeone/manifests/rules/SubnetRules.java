@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.rules;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.model.manifest.ClusterNetwork;
 import dev.kubeone.model.manifest.ClusterSubnet;
 import dev.kubeone.model.manifest.DynamicWorker;
@@ -70,46 +70,46 @@ final class SubnetRules {
     private SubnetRules() {}
 
     /** Pod, Service and host addresses must not overlap, or routing would be ambiguous. */
-    private static void disjointNetworks(KubeOneCluster cluster, Findings findings) {
+    private static void disjointNetworks(KubeOneCluster cluster, Diagnostics diagnostics) {
         List<ClusterSubnet> networks = ClusterSubnet.of(cluster.clusterNetwork());
         for (int i = 0; i < networks.size(); i++) {
             for (ClusterSubnet other : networks.subList(0, i)) {
-                overlapping(networks.get(i), other, findings);
+                overlapping(networks.get(i), other, diagnostics);
             }
         }
         for (PlacedHost placed : PlacedHost.of(cluster)) {
             String publicAddress = placed.host().publicAddress();
             String privateAddress = placed.host().privateAddress();
-            outside(networks, placed.field("publicAddress"), publicAddress, findings);
+            outside(networks, placed.field("publicAddress"), publicAddress, diagnostics);
             placed.host()
                     .ipv6Addresses()
-                    .forEach(address -> outside(networks, placed.field("ipv6Addresses"), address, findings));
+                    .forEach(address -> outside(networks, placed.field("ipv6Addresses"), address, diagnostics));
             if (!privateAddress.equals(publicAddress)) {
-                outside(networks, placed.field("privateAddress"), privateAddress, findings);
+                outside(networks, placed.field("privateAddress"), privateAddress, diagnostics);
             }
         }
     }
 
-    private static void overlapping(ClusterSubnet network, ClusterSubnet other, Findings findings) {
+    private static void overlapping(ClusterSubnet network, ClusterSubnet other, Diagnostics diagnostics) {
         if (network.range().overlaps(other.range())) {
             String both = "the " + network.name() + " overlaps the " + other.name();
-            findings.problem("clusterNetwork." + network.field(), both, "Choose networks that do not overlap");
+            diagnostics.problem("clusterNetwork." + network.field(), both, "Choose networks that do not overlap");
         }
     }
 
-    private static void outside(List<ClusterSubnet> networks, String path, String address, Findings findings) {
+    private static void outside(List<ClusterSubnet> networks, String path, String address, Diagnostics diagnostics) {
         for (ClusterSubnet network : networks) {
             if (IpAddress.parse(address).filter(network.range()::contains).isPresent()) {
                 String message = address + " is inside the " + network.name();
-                findings.problem(path, message, "Choose a network that contains no host address");
+                diagnostics.problem(path, message, "Choose a network that contains no host address");
             }
         }
     }
 
     /** The IPv4 pod network must be large enough to allocate a CIDR to every node. */
-    private static void podSubnetSize(KubeOneCluster cluster, Findings findings) {
+    private static void podSubnetSize(KubeOneCluster cluster, Diagnostics diagnostics) {
         String subnet = cluster.clusterNetwork().podSubnet();
-        if (findings.unread("clusterNetwork.nodeCIDRMaskSizeIPv4")) {
+        if (diagnostics.unread("clusterNetwork.nodeCIDRMaskSizeIPv4")) {
             return;
         }
         int mask = cluster.clusterNetwork().nodeCIDRMaskSizeIPv4();
@@ -118,13 +118,13 @@ final class SubnetRules {
         long rooms = prefix > mask ? 0 : 1L << (mask - prefix);
         int hosts = cluster.hosts().size();
         if (prefix < widest) {
-            findings.problem(
+            diagnostics.problem(
                     "clusterNetwork.podSubnet",
                     subnet + " is too large for kubeadm",
                     "Use a prefix length of at least /" + widest);
         } else if (rooms < Math.max(1, hosts)) {
             String message = subnet + " has room for only " + rooms + " of " + hosts + " hosts";
-            findings.problem("clusterNetwork.podSubnet", message, hint(mask, hosts));
+            diagnostics.problem("clusterNetwork.podSubnet", message, hint(mask, hosts));
         }
     }
 
@@ -136,12 +136,12 @@ final class SubnetRules {
     /**
      * kubeadm requires at least ten Service addresses (DNS uses the tenth), and the API server allows at most 20 host bits.
      */
-    private static void serviceSubnetSize(KubeOneCluster cluster, Findings findings) {
-        serviceSubnetSize("serviceSubnet", cluster.clusterNetwork().serviceSubnet(), findings);
-        serviceSubnetSize("serviceSubnetIPv6", cluster.clusterNetwork().serviceSubnetIPv6(), findings);
+    private static void serviceSubnetSize(KubeOneCluster cluster, Diagnostics diagnostics) {
+        serviceSubnetSize("serviceSubnet", cluster.clusterNetwork().serviceSubnet(), diagnostics);
+        serviceSubnetSize("serviceSubnetIPv6", cluster.clusterNetwork().serviceSubnetIPv6(), diagnostics);
     }
 
-    private static void serviceSubnetSize(String field, String subnet, Findings findings) {
+    private static void serviceSubnetSize(String field, String subnet, Diagnostics diagnostics) {
         Cidr.parse(subnet).ifPresent(network -> {
             int bits = network.address().bits() - network.prefix();
             if (bits > SERVICE_SUBNET_SIZE_MOST_BITS || bits < LEAST_BITS) {
@@ -150,27 +150,27 @@ final class SubnetRules {
                 int all = network.address().bits();
                 String hint =
                         "Use a prefix from /" + (all - SERVICE_SUBNET_SIZE_MOST_BITS) + " to /" + (all - LEAST_BITS);
-                findings.problem("clusterNetwork." + field, message, hint);
+                diagnostics.problem("clusterNetwork." + field, message, hint);
             }
         });
     }
 
     /** The IPv6 pod network must be large enough to allocate a CIDR to every node. */
-    private static void podSubnetSizeIpv6(KubeOneCluster cluster, Findings findings) {
+    private static void podSubnetSizeIpv6(KubeOneCluster cluster, Diagnostics diagnostics) {
         ClusterNetwork network = cluster.clusterNetwork();
-        if (!network.hasIpv6() || findings.unread("clusterNetwork.nodeCIDRMaskSizeIPv6")) {
+        if (!network.hasIpv6() || diagnostics.unread("clusterNetwork.nodeCIDRMaskSizeIPv6")) {
             return;
         }
         int mask = network.nodeCIDRMaskSizeIPv6();
         int prefix = Cidr.parse(network.podSubnetIPv6()).map(Cidr::prefix).orElse(mask - WIDEST);
         int hosts = cluster.hosts().size();
         if (prefix < mask - WIDEST) {
-            findings.problem(
+            diagnostics.problem(
                     "clusterNetwork.podSubnetIPv6",
                     network.podSubnetIPv6() + " is too large for kubeadm",
                     "Use a prefix length of at least /" + (mask - WIDEST));
         } else if (prefix > mask || 1L << (mask - prefix) < hosts) {
-            findings.problem(
+            diagnostics.problem(
                     "clusterNetwork.podSubnetIPv6",
                     network.podSubnetIPv6() + " is too small for " + hosts + " hosts",
                     hint(mask, hosts));
@@ -178,62 +178,62 @@ final class SubnetRules {
     }
 
     /** IPv6-only and IPv6-primary clusters are not supported yet. */
-    private static void noMixedFamily(KubeOneCluster cluster, Findings findings) {
+    private static void noMixedFamily(KubeOneCluster cluster, Diagnostics diagnostics) {
         refuseOfNoMixedFamily(
-                "clusterNetwork.ipFamily", cluster.clusterNetwork().ipFamily(), findings);
+                "clusterNetwork.ipFamily", cluster.clusterNetwork().ipFamily(), diagnostics);
         for (int i = 0; i < cluster.dynamicWorkers().size(); i++) {
             DynamicWorker.Network network =
                     cluster.dynamicWorkers().get(i).providerSpec().network();
             if (network != null) {
                 refuseOfNoMixedFamily(
-                        "dynamicWorkers[" + i + "].providerSpec.network.ipFamily", network.ipFamily(), findings);
+                        "dynamicWorkers[" + i + "].providerSpec.network.ipFamily", network.ipFamily(), diagnostics);
             }
         }
     }
 
-    private static void refuseOfNoMixedFamily(String path, String family, Findings findings) {
+    private static void refuseOfNoMixedFamily(String path, String family, Diagnostics diagnostics) {
         if (family.startsWith(ClusterNetwork.IPV6)) {
-            findings.problem(path, family + " is not supported", "Use IPv4 or IPv4+IPv6");
+            diagnostics.problem(path, family + " is not supported", "Use IPv4 or IPv4+IPv6");
         }
     }
 
     /** Other providers do not assign both IPv4 and IPv6 addresses. */
-    private static void dualStackProvider(KubeOneCluster cluster, Findings findings) {
+    private static void dualStackProvider(KubeOneCluster cluster, Diagnostics diagnostics) {
         String provider = cluster.cloudProvider().name();
         if (provider.isEmpty() || PROVIDERS.contains(provider)) {
             return;
         }
         if (cluster.clusterNetwork().dualStack()) {
-            refuseOfDualStackProvider("clusterNetwork.ipFamily", provider, findings);
+            refuseOfDualStackProvider("clusterNetwork.ipFamily", provider, diagnostics);
         }
         for (int i = 0; i < cluster.dynamicWorkers().size(); i++) {
             DynamicWorker.Network network =
                     cluster.dynamicWorkers().get(i).providerSpec().network();
             if (network != null && network.ipFamily().equals(ClusterNetwork.IPV4_IPV6)) {
                 refuseOfDualStackProvider(
-                        "dynamicWorkers[" + i + "].providerSpec.network.ipFamily", provider, findings);
+                        "dynamicWorkers[" + i + "].providerSpec.network.ipFamily", provider, diagnostics);
             }
         }
     }
 
-    private static void refuseOfDualStackProvider(String path, String provider, Findings findings) {
-        findings.problem(path, "the provider " + provider + " does not support dual-stack networking", "Use IPv4");
+    private static void refuseOfDualStackProvider(String path, String provider, Diagnostics diagnostics) {
+        diagnostics.problem(path, "the provider " + provider + " does not support dual-stack networking", "Use IPv4");
     }
 
     /**
      * A node's IPv6 address must be in the manifest, because it cannot be detected reliably on a host with several
      * addresses.
      */
-    private static void ipv6AddressesGiven(KubeOneCluster cluster, Findings findings) {
+    private static void ipv6AddressesGiven(KubeOneCluster cluster, Diagnostics diagnostics) {
         boolean ours = cluster.cloudProvider().name().equals("none");
         if (!cluster.clusterNetwork().hasIpv6() || !ours) {
             return;
         }
         for (PlacedHost placed : PlacedHost.of(cluster)) {
             boolean given =
-                    !placed.host().ipv6Addresses().isEmpty() || findings.unreadWithin(placed.field("ipv6Addresses"));
+                    !placed.host().ipv6Addresses().isEmpty() || diagnostics.unreadWithin(placed.field("ipv6Addresses"));
             if (!given) {
-                findings.problem(
+                diagnostics.problem(
                         placed.path(),
                         "ipv6Addresses is missing",
                         "A dual-stack cluster requires an IPv6 address for every host");

@@ -2,7 +2,7 @@ package dev.kubeone.manifests.rules;
 
 import dev.kubeone.catalog.releases.KubernetesRelease;
 import dev.kubeone.catalog.releases.KubernetesReleases;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.model.manifest.DrainPolicy.Then;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.UpgradeGates;
@@ -52,11 +52,11 @@ final class VersionRules {
     private VersionRules() {}
 
     /** Only stable versions of the releases in the catalog can be installed. */
-    private static void supportedVersion(KubeOneCluster cluster, Findings findings) {
+    private static void supportedVersion(KubeOneCluster cluster, Diagnostics diagnostics) {
         String version = cluster.versions().kubernetes();
         KubernetesReleases releases = KubernetesReleases.bundled();
         if (!version.isEmpty() && !releases.supports(version)) {
-            findings.problem(
+            diagnostics.problem(
                     "versions.kubernetes",
                     "Kubernetes " + version + " is not supported",
                     hint(version, releases.minors()));
@@ -83,7 +83,7 @@ final class VersionRules {
     }
 
     /** Intermediate versions of an upgrade must be stable versions of known releases, at most one per release. */
-    private static void throughSupportedReleases(KubeOneCluster cluster, Findings findings) {
+    private static void throughSupportedReleases(KubeOneCluster cluster, Diagnostics diagnostics) {
         var seen = new HashSet<String>();
         var through = cluster.upgrade().through();
         for (var n = 0; n < through.size(); n++) {
@@ -93,49 +93,49 @@ final class VersionRules {
             }
             var release = RELEASES.of(through.get(n));
             if (release.isEmpty()) {
-                findings.problem(
+                diagnostics.problem(
                         path,
                         "is not a stable version of a supported release",
                         "Supported: "
                                 + RELEASES.all().map(KubernetesRelease::minor).toList());
             } else if (!seen.add(release.get().minor())) {
-                findings.problem(
+                diagnostics.problem(
                         path, "is a second entry for " + release.get().minor(), "List only one version per release");
             }
         }
     }
 
     /** Deleting pods regardless of their PodDisruptionBudgets must be attributed to a person. */
-    private static void forceNeedsName(KubeOneCluster cluster, Findings findings) {
+    private static void forceNeedsName(KubeOneCluster cluster, Diagnostics diagnostics) {
         var drain = cluster.drain();
-        if (drain.then() == Then.force && drain.forcedBy().isBlank() && !findings.unread("drain.forcedBy")) {
-            findings.problem(
+        if (drain.then() == Then.force && drain.forcedBy().isBlank() && !diagnostics.unread("drain.forcedBy")) {
+            diagnostics.problem(
                     "drain.then", "requires forcedBy", "Set drain.forcedBy to the name of the responsible person");
         }
     }
 
     /** Plans, status and history identify a gate by its name. */
-    private static void distinctGates(KubeOneCluster cluster, Findings findings) {
+    private static void distinctGates(KubeOneCluster cluster, Diagnostics diagnostics) {
         var gates = cluster.upgrade().gates();
-        distinctGates("http", gates.http().stream().map(UpgradeGates.Http::name).toList(), findings);
-        distinctGates("jobs", gates.jobs().stream().map(UpgradeGates.Job::name).toList(), findings);
+        distinctGates("http", gates.http().stream().map(UpgradeGates.Http::name).toList(), diagnostics);
+        distinctGates("jobs", gates.jobs().stream().map(UpgradeGates.Job::name).toList(), diagnostics);
     }
 
-    private static void distinctGates(String list, List<String> names, Findings findings) {
+    private static void distinctGates(String list, List<String> names, Diagnostics diagnostics) {
         var seen = new HashSet<String>();
         for (var n = 0; n < names.size(); n++) {
             if (!names.get(n).isEmpty() && !seen.add(names.get(n))) {
-                findings.problem(
+                diagnostics.problem(
                         "upgrade.gates." + list + "[" + n + "].name", "is already in use", "Choose another name");
             }
         }
     }
 
     /** The kubelet's probes carry no credentials. If the API server rejects them, the kubelet restarts it indefinitely. */
-    private static void probesOfApiServer(KubeOneCluster cluster, Findings findings) {
+    private static void probesOfApiServer(KubeOneCluster cluster, Diagnostics diagnostics) {
         var flags = cluster.controlPlaneComponents().apiServer().flags();
         if (FALSE.contains(flags.getOrDefault(FLAG, ""))) {
-            findings.problem(
+            diagnostics.problem(
                     "controlPlaneComponents.apiServer.flags." + FLAG,
                     "must not be false, because the kubelet restarts an API server that rejects its anonymous probes",
                     "Remove the flag. To reject all other anonymous requests, set authentication-config to a file under"

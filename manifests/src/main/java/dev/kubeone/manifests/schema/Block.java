@@ -6,9 +6,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 /** A validated multiline string. A blank string counts as absent. Messages omit the value because of its length. */
 public record Block(Check<String> check) implements Type<String> {
     @Override
-    public String read(Node node, YamlPath path, Findings findings) {
+    public String read(Node node, YamlPath path, Diagnostics diagnostics) {
         if (!(node instanceof ScalarNode scalar) || Scalars.isNull(node)) {
-            findings.problem(path, node, "expected " + expects() + ", got " + Scalars.found(node), check.hint());
+            diagnostics.problem(path, node, "expected " + expects() + ", got " + Scalars.found(node), check.hint());
             return empty();
         }
         String value = scalar.getValue();
@@ -16,7 +16,7 @@ public record Block(Check<String> check) implements Type<String> {
             return empty();
         }
         if (!check.holds(value)) {
-            findings.problem(path, node, "expected " + expects() + ", got a different value", check.hint());
+            diagnostics.problem(path, node, "expected " + expects() + ", got a different value", check.hint());
             return empty();
         }
         return value;

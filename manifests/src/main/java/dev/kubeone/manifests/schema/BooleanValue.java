@@ -11,11 +11,11 @@ public record BooleanValue() implements Type<Boolean> {
     private static final Set<String> TRUE = Set.of("true", "yes", "on");
 
     @Override
-    public Boolean read(Node node, YamlPath path, Findings findings) {
+    public Boolean read(Node node, YamlPath path, Diagnostics diagnostics) {
         if (node instanceof ScalarNode scalar && Tag.BOOL.equals(node.getTag())) {
             return isTrue(scalar.getValue());
         }
-        findings.problem(path, node, "expected " + expects() + ", got " + Scalars.found(node), "");
+        diagnostics.problem(path, node, "expected " + expects() + ", got " + Scalars.found(node), "");
         return empty();
     }
 

@@ -11,13 +11,13 @@ public record Choice(List<String> words) implements Type<String> {
     }
 
     @Override
-    public String read(Node node, YamlPath path, Findings findings) {
+    public String read(Node node, YamlPath path, Diagnostics diagnostics) {
         String word = node instanceof ScalarNode scalar ? scalar.getValue() : "?";
         if (word.isEmpty() || words.contains(word)) {
             return word;
         }
         String hint = Suggestions.to(word, words).map(Suggestions::didYouMean).orElse("");
-        findings.problem(path, node, "expected " + expects() + ", got " + Scalars.found(node), hint);
+        diagnostics.problem(path, node, "expected " + expects() + ", got " + Scalars.found(node), hint);
         return empty();
     }
 

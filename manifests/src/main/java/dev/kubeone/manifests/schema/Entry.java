@@ -17,32 +17,33 @@ public record Entry(String name, Node key, Node value) {
 
     /**
      * Returns the entries of a mapping, followed by those merged with {@code <<}. Explicit keys take precedence.
-     * Duplicate and non-string keys are reported to {@code findings}.
+     * Duplicate and non-string keys are reported to {@code diagnostics}.
      */
-    static Collection<Entry> of(MappingNode mapping, YamlPath path, Findings findings) {
-        return of(mapping, () -> path, findings);
+    static Collection<Entry> of(MappingNode mapping, YamlPath path, Diagnostics diagnostics) {
+        return of(mapping, () -> path, diagnostics);
     }
 
     /** Computes the path only if a problem is reported, because a document can have many mappings. */
-    public static Collection<Entry> of(MappingNode mapping, Supplier<YamlPath> path, Findings findings) {
+    public static Collection<Entry> of(MappingNode mapping, Supplier<YamlPath> path, Diagnostics diagnostics) {
         Map<String, Entry> entries = new LinkedHashMap<>();
         for (NodeTuple tuple : mapping.getValue()) {
-            own(tuple, path, findings, entries);
+            own(tuple, path, diagnostics, entries);
         }
         for (NodeTuple tuple : mapping.getValue()) {
             if (isMerge(tuple)) {
-                merge(tuple.getValueNode(), path, findings, entries);
+                merge(tuple.getValueNode(), path, diagnostics, entries);
             }
         }
         return entries.values();
     }
 
-    private static void own(NodeTuple tuple, Supplier<YamlPath> path, Findings findings, Map<String, Entry> entries) {
+    private static void own(
+            NodeTuple tuple, Supplier<YamlPath> path, Diagnostics diagnostics, Map<String, Entry> entries) {
         if (isMerge(tuple)) {
             return;
         }
         if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-            findings.problem(
+            diagnostics.problem(
                     path.get(),
                     tuple.getKeyNode(),
                     "expected a string key, got " + Scalars.found(tuple.getKeyNode()),
@@ -53,7 +54,7 @@ public record Entry(String name, Node key, Node value) {
         Entry first = entries.putIfAbsent(entry.name(), entry);
         if (first != null) {
             int line = first.key().getStartMark().getLine() + 1;
-            findings.problem(
+            diagnostics.problem(
                     path.get().child(entry.name()),
                     key,
                     "is a duplicate key, first defined on line " + line,
@@ -61,13 +62,15 @@ public record Entry(String name, Node key, Node value) {
         }
     }
 
-    private static void merge(Node merged, Supplier<YamlPath> path, Findings findings, Map<String, Entry> entries) {
+    private static void merge(
+            Node merged, Supplier<YamlPath> path, Diagnostics diagnostics, Map<String, Entry> entries) {
         List<Node> sources = merged instanceof SequenceNode list ? list.getValue() : List.of(merged);
         for (Node source : sources) {
             if (source instanceof MappingNode mapping) {
-                of(mapping, path, new Findings()).forEach(entry -> entries.putIfAbsent(entry.name(), entry));
+                of(mapping, path, new Diagnostics()).forEach(entry -> entries.putIfAbsent(entry.name(), entry));
             } else {
-                findings.problem(path.get(), source, "expected a mapping to merge, got " + Scalars.found(source), "");
+                diagnostics.problem(
+                        path.get(), source, "expected a mapping to merge, got " + Scalars.found(source), "");
             }
         }
     }

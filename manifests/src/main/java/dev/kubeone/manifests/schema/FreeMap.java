@@ -30,23 +30,23 @@ public record FreeMap(boolean helm) implements Type<Map<String, Object>> {
     }
 
     @Override
-    public Map<String, Object> read(Node node, YamlPath path, Findings findings) {
+    public Map<String, Object> read(Node node, YamlPath path, Diagnostics diagnostics) {
         if (!(node instanceof MappingNode mapping)) {
-            findings.problem(path, node, "expected a mapping, got " + Scalars.kind(node), "");
+            diagnostics.problem(path, node, "expected a mapping, got " + Scalars.kind(node), "");
             return empty();
         }
-        return map(mapping, path, findings);
+        return map(mapping, path, diagnostics);
     }
 
-    private Map<String, Object> map(MappingNode mapping, YamlPath path, Findings findings) {
+    private Map<String, Object> map(MappingNode mapping, YamlPath path, Diagnostics diagnostics) {
         Map<String, Object> map = new TreeMap<>();
-        for (Entry entry : Entry.of(mapping, path, findings)) {
+        for (Entry entry : Entry.of(mapping, path, diagnostics)) {
             YamlPath place = path.key(entry.name());
-            findings.seen(place, entry.value());
+            diagnostics.seen(place, entry.value());
             if (helm || !Scalars.isNull(entry.value())) {
-                map.put(entry.name(), value(entry.value(), SecretHeuristics.inKey(entry.name()), place, findings));
+                map.put(entry.name(), value(entry.value(), SecretHeuristics.inKey(entry.name()), place, diagnostics));
             }
-            if (findings.full()) {
+            if (diagnostics.full()) {
                 break;
             }
         }
@@ -54,19 +54,19 @@ public record FreeMap(boolean helm) implements Type<Map<String, Object>> {
     }
 
     /** A mapping in place of a secret string is a provider-specific reference. */
-    private @Nullable Object value(Node node, boolean secret, YamlPath path, Findings findings) {
+    private @Nullable Object value(Node node, boolean secret, YamlPath path, Diagnostics diagnostics) {
         if (node instanceof MappingNode mapping) {
-            return map(mapping, path, findings);
+            return map(mapping, path, diagnostics);
         }
         if (node instanceof SequenceNode sequence) {
-            return list(sequence, secret, path, findings);
+            return list(sequence, secret, path, diagnostics);
         }
         ScalarNode scalar = (ScalarNode) node;
         if (secret && mayHide(scalar)) {
-            return SECRET.read(scalar, path, findings);
+            return SECRET.read(scalar, path, diagnostics);
         }
         if (SecretHeuristics.inText(scalar.getValue())) {
-            return SECRET.literal(scalar, path, findings);
+            return SECRET.literal(scalar, path, diagnostics);
         }
         return helm ? asInHelm(scalar) : Scalars.value(scalar);
     }
@@ -94,13 +94,13 @@ public record FreeMap(boolean helm) implements Type<Map<String, Object>> {
         return !Scalars.isNull(scalar) && !Tag.BOOL.equals(scalar.getTag());
     }
 
-    private List<Object> list(SequenceNode sequence, boolean secret, YamlPath path, Findings findings) {
+    private List<Object> list(SequenceNode sequence, boolean secret, YamlPath path, Diagnostics diagnostics) {
         List<Object> items = new ArrayList<>();
         for (Node item : sequence.getValue()) {
             YamlPath place = path.item(items.size());
-            findings.seen(place, item);
-            items.add(value(item, secret, place, findings));
-            if (findings.full()) {
+            diagnostics.seen(place, item);
+            items.add(value(item, secret, place, diagnostics));
+            if (diagnostics.full()) {
                 break;
             }
         }

@@ -9,8 +9,8 @@ public record LargeNumber(Check<Long> check) implements Type<Long> {
     private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9][0-9]{0,17})");
 
     @Override
-    public @Nullable Long read(Node node, YamlPath path, Findings findings) {
-        return Scalars.number(node, path, findings, DECIMAL, Long::valueOf, check);
+    public @Nullable Long read(Node node, YamlPath path, Diagnostics diagnostics) {
+        return Scalars.number(node, path, diagnostics, DECIMAL, Long::valueOf, check);
     }
 
     @Override

@@ -8,17 +8,18 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 /** A list of values of one type. */
 public record ListOf<T>(Type<T> item) implements Type<List<T>> {
     @Override
-    public List<T> read(Node node, YamlPath path, Findings findings) {
+    public List<T> read(Node node, YamlPath path, Diagnostics diagnostics) {
         if (!(node instanceof SequenceNode sequence)) {
-            findings.problem(path, node, "expected a list, got " + Scalars.found(node), "Start each item with \"- \"");
+            diagnostics.problem(
+                    path, node, "expected a list, got " + Scalars.found(node), "Start each item with \"- \"");
             return empty();
         }
         List<T> items = new ArrayList<>();
         for (Node value : sequence.getValue()) {
             YamlPath place = path.item(items.size());
-            findings.seen(place, value);
-            items.add(item.read(value, place, findings));
-            if (findings.full()) {
+            diagnostics.seen(place, value);
+            items.add(item.read(value, place, diagnostics));
+            if (diagnostics.full()) {
                 break;
             }
         }

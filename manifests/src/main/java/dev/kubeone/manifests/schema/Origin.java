@@ -3,7 +3,7 @@ package dev.kubeone.manifests.schema;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.Mark;
 
-/** Marks values that were merged from another document, so that findings point to their source. */
+/** Marks values that were merged from another document, so that diagnostics point to their source. */
 public final class Origin {
     private static final String PREFIX = "from ";
     private static final String CONCEALED = " (sensitive)";

@@ -14,10 +14,10 @@ public record Parameter() implements Type<String> {
     }
 
     @Override
-    public String read(Node node, YamlPath path, Findings findings) {
+    public String read(Node node, YamlPath path, Diagnostics diagnostics) {
         return node instanceof ScalarNode scalar && SecretHeuristics.inText(scalar.getValue())
-                ? new Secret(true).literal(scalar, path, findings)
-                : new Text(ANY).read(node, path, findings);
+                ? new Secret(true).literal(scalar, path, diagnostics)
+                : new Text(ANY).read(node, path, diagnostics);
     }
 
     @Override

@@ -63,14 +63,19 @@ public final class Scalars {
      * Parses a number that matches {@code decimal} and passes the check. Otherwise reports a problem and returns null.
      */
     static <N> @Nullable N number(
-            Node node, YamlPath path, Findings findings, Pattern decimal, Function<String, N> parse, Check<N> check) {
+            Node node,
+            YamlPath path,
+            Diagnostics diagnostics,
+            Pattern decimal,
+            Function<String, N> parse,
+            Check<N> check) {
         String text = node instanceof ScalarNode scalar ? scalar.getValue() : "";
         boolean formed = decimal.matcher(text).matches();
         if (formed && Tag.INT.equals(node.getTag()) && check.holds(parse.apply(text))) {
             return parse.apply(text);
         }
         boolean quoted = formed && Tag.STR.equals(node.getTag());
-        findings.problem(
+        diagnostics.problem(
                 path,
                 node,
                 "expected " + check.expects() + ", got " + found(node),

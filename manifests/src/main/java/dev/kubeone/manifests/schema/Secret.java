@@ -31,7 +31,7 @@ public record Secret(boolean inline, boolean whole) implements Type<String> {
     }
 
     @Override
-    public String read(Node node, YamlPath path, Findings findings) {
+    public String read(Node node, YamlPath path, Diagnostics diagnostics) {
         if (node instanceof ScalarNode scalar && !Scalars.isNull(node)) {
             String value = scalar.getValue();
             if (value.isEmpty() || SecretRef.parse(value).isPresent()) {
@@ -39,62 +39,63 @@ public record Secret(boolean inline, boolean whole) implements Type<String> {
             }
             FreeValue meant = FreeValue.of(FreeValue.Place.SECRET, "", value);
             if (meant.kind() == FreeValue.Kind.REFERENCE) {
-                return reference(meant.text(), path, node, findings);
+                return reference(meant.text(), path, node, diagnostics);
             }
             if (inline && !meant.text().equals(value)) {
-                return findings.sealed(meant.text());
+                return diagnostics.sealed(meant.text());
             }
             if (inline && MISTYPED.matcher(value).matches() && !SecretRef.looksLike(value)) {
-                findings.warning(
+                diagnostics.warning(
                         path,
                         node,
                         "resembles a reference, but is used as the secret itself. A reference starts with exactly env: or file:");
             }
             if (inline && value.startsWith(BESIDE)) {
-                return beside(value.substring(BESIDE.length()), path, node, findings);
+                return beside(value.substring(BESIDE.length()), path, node, diagnostics);
             }
             if (inline && !SecretRef.looksLike(value)) {
-                return findings.sealed(path, scalar);
+                return diagnostics.sealed(path, scalar);
             }
         }
-        refuse(path, node, findings);
+        refuse(path, node, diagnostics);
         return empty();
     }
 
     /** Seals a text that contains credentials under an ordinary key, even if it is a {@code file://} URL. */
-    String literal(ScalarNode scalar, YamlPath path, Findings findings) {
+    String literal(ScalarNode scalar, YamlPath path, Diagnostics diagnostics) {
         FreeValue meant = FreeValue.of(FreeValue.Place.VALUE, "", scalar.getValue());
         if (meant.kind() == FreeValue.Kind.REFERENCE || scalar.getValue().startsWith(FreeValue.TEXT)) {
-            return read(scalar, path, findings);
+            return read(scalar, path, diagnostics);
         }
-        return findings.sealed(path, scalar);
+        return diagnostics.sealed(path, scalar);
     }
 
-    private String reference(String text, YamlPath path, Node node, Findings findings) {
+    private String reference(String text, YamlPath path, Node node, Diagnostics diagnostics) {
         if (SecretRef.parse(text).isPresent()) {
             return text;
         }
-        refuse(path, node, findings);
+        refuse(path, node, diagnostics);
         return empty();
     }
 
-    private String beside(String file, YamlPath path, Node node, Findings findings) {
+    private String beside(String file, YamlPath path, Node node, Diagnostics diagnostics) {
         try {
-            return findings.files()
+            return diagnostics
+                    .files()
                     .read(file, LARGEST_FILE)
                     .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                     .map(text -> whole ? text : text.stripTrailing())
-                    .map(findings::sealed)
-                    .orElseGet(() -> findings.sealed(""));
+                    .map(diagnostics::sealed)
+                    .orElseGet(() -> diagnostics.sealed(""));
         } catch (FileRefusedException refused) {
-            findings.problem(path, node, file + " " + refused.getMessage(), refused.hint());
+            diagnostics.problem(path, node, file + " " + refused.getMessage(), refused.hint());
             return empty();
         }
     }
 
     /** Reports an inline secret in a field that requires a reference. */
-    static void refuse(YamlPath path, Node node, Findings findings) {
-        findings.problem(
+    static void refuse(YamlPath path, Node node, Diagnostics diagnostics) {
+        diagnostics.problem(
                 path,
                 node,
                 "expected " + REFERENCE + ", got a different value",

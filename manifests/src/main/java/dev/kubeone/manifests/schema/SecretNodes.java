@@ -26,10 +26,10 @@ final class SecretNodes {
     }
 
     /** Reports every field that exposes a secret from another field. */
-    void reportExposed(Findings findings) {
+    void reportExposed(Diagnostics diagnostics) {
         secrets.forEach((node, secret) -> places.getOrDefault(node, List.of()).stream()
                 .filter(place -> !sealed.contains(place))
-                .forEach(place -> findings.problem(
+                .forEach(place -> diagnostics.problem(
                         place.text(),
                         "is an alias of the secret at " + secret.text() + ", which this field would expose",
                         "Use a separate value instead of the alias")));

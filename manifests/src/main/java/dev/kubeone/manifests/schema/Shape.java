@@ -41,31 +41,31 @@ public final class Shape<R> implements Type<R> {
     }
 
     @Override
-    public R read(Node node, YamlPath path, Findings findings) {
+    public R read(Node node, YamlPath path, Diagnostics diagnostics) {
         if (!(node instanceof MappingNode mapping)) {
             // A secret that is misplaced one level too high must still be hidden.
             boolean secret = fields.stream().anyMatch(field -> field.type() instanceof Secret type && type.inline());
             String found = secret ? Scalars.kind(node) : Scalars.found(node);
-            findings.problem(path, node, "expected a mapping, got " + found, "");
+            diagnostics.problem(path, node, "expected a mapping, got " + found, "");
             return empty();
         }
-        Map<String, Entry> given = given(mapping, path, findings);
+        Map<String, Entry> given = given(mapping, path, diagnostics);
         Map<String, Object> values = new HashMap<>();
         for (Field<?> field : fields) {
-            values.put(field.name(), read(field, given.get(field.name()), node, path, findings));
+            values.put(field.name(), read(field, given.get(field.name()), node, path, diagnostics));
         }
         return maker.apply(new Values(values, given));
     }
 
-    private Map<String, Entry> given(MappingNode mapping, YamlPath path, Findings findings) {
+    private Map<String, Entry> given(MappingNode mapping, YamlPath path, Diagnostics diagnostics) {
         Map<String, Entry> given = new LinkedHashMap<>();
-        for (Entry entry : Entry.of(mapping, path, findings)) {
+        for (Entry entry : Entry.of(mapping, path, diagnostics)) {
             if (fields.stream().noneMatch(field -> field.name().equals(entry.name()))) {
-                unknown.found(path.child(entry.name()), entry.name(), entry.key(), names(), findings);
+                unknown.found(path.child(entry.name()), entry.name(), entry.key(), names(), diagnostics);
             } else if (!Scalars.isNull(entry.value())) {
                 given.put(entry.name(), entry);
             }
-            if (findings.full()) {
+            if (diagnostics.full()) {
                 break;
             }
         }
@@ -73,19 +73,19 @@ public final class Shape<R> implements Type<R> {
     }
 
     private static <T> @Nullable T read(
-            Field<T> field, @Nullable Entry entry, Node parent, YamlPath path, Findings findings) {
+            Field<T> field, @Nullable Entry entry, Node parent, YamlPath path, Diagnostics diagnostics) {
         YamlPath place = path.child(field.name());
         if (entry != null) {
-            findings.seen(place, entry.value());
-            T value = field.type().read(entry.value(), place, findings);
+            diagnostics.seen(place, entry.value());
+            T value = field.type().read(entry.value(), place, diagnostics);
             boolean missing = value == null || "".equals(value);
-            if (missing && field.required() && !findings.doubted(place.text())) {
-                findings.problem(place, entry.value(), "must not be empty", "");
+            if (missing && field.required() && !diagnostics.doubted(place.text())) {
+                diagnostics.problem(place, entry.value(), "must not be empty", "");
             }
             return missing ? field.absent() : value;
         }
-        if (field.required() && !findings.doubted(place.text())) {
-            findings.problem(
+        if (field.required() && !diagnostics.doubted(place.text())) {
+            diagnostics.problem(
                     place, parent, "is missing", field.example().isEmpty() ? "" : "Example: " + field.example());
         }
         return field.absent();

@@ -6,9 +6,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 /** A validated string, which is a single line unless its check allows more. An empty string counts as absent. */
 public record Text(Check<String> check) implements Type<String> {
     @Override
-    public String read(Node node, YamlPath path, Findings findings) {
+    public String read(Node node, YamlPath path, Diagnostics diagnostics) {
         if (!(node instanceof ScalarNode scalar) || Scalars.isNull(node)) {
-            findings.problem(path, node, "expected " + expects() + ", got " + Scalars.found(node), "");
+            diagnostics.problem(path, node, "expected " + expects() + ", got " + Scalars.found(node), "");
             return empty();
         }
         String value = scalar.getValue();
@@ -16,11 +16,12 @@ public record Text(Check<String> check) implements Type<String> {
                 .chars()
                 .anyMatch(Character::isISOControl)) {
             var form = check.allowsLines() ? "a text" : "a single line";
-            findings.problem(path, node, "expected " + form + " without control characters", "");
+            diagnostics.problem(path, node, "expected " + form + " without control characters", "");
             return empty();
         }
         if (!value.isEmpty() && !check.holds(value)) {
-            findings.problem(path, node, "expected " + expects() + ", got " + DisplayValue.quoted(value), check.hint());
+            diagnostics.problem(
+                    path, node, "expected " + expects() + ", got " + DisplayValue.quoted(value), check.hint());
             return empty();
         }
         return value;

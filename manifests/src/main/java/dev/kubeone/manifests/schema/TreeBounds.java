@@ -19,25 +19,25 @@ final class TreeBounds {
 
     private static final String STANDARD = "tag:yaml.org,2002:";
 
-    private final Findings findings;
+    private final Diagnostics diagnostics;
     private int nodes;
 
-    private TreeBounds(Findings findings) {
-        this.findings = findings;
+    private TreeBounds(Diagnostics diagnostics) {
+        this.diagnostics = diagnostics;
     }
 
-    static boolean hold(Node root, Findings findings) {
-        return new TreeBounds(findings).within(root, 0);
+    static boolean hold(Node root, Diagnostics diagnostics) {
+        return new TreeBounds(diagnostics).within(root, 0);
     }
 
     private boolean within(Node node, int depth) {
         nodes++;
         if (nodes > MOST_NODES || depth > DEEPEST) {
-            findings.problem(node.getStartMark(), "the document is too large after expanding YAML aliases", "");
+            diagnostics.problem(node.getStartMark(), "the document is too large after expanding YAML aliases", "");
             return false;
         }
         if (!node.getTag().getValue().startsWith(STANDARD)) {
-            findings.problem(
+            diagnostics.problem(
                     node.getStartMark(),
                     "the YAML tag " + DisplayValue.quoted(node.getTag().getValue()) + " is not supported",
                     "");
@@ -49,7 +49,7 @@ final class TreeBounds {
     private boolean childrenWithin(Node node, int depth) {
         if (node instanceof SequenceNode list) {
             if (list.getValue().size() > MOST_ITEMS) {
-                findings.problem(
+                diagnostics.problem(
                         node.getStartMark(),
                         "a list of " + list.getValue().size() + " items exceeds the maximum length",
                         "Kubernetes supports at most 5,000 nodes");

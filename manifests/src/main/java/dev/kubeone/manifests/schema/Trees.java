@@ -39,7 +39,7 @@ public final class Trees {
 
     /** Returns the entries of a mapping, including those merged with {@code <<}. Empty for other nodes. */
     public static Collection<Entry> entries(Node node) {
-        return node instanceof MappingNode mapping ? Entry.of(mapping, YamlPath.ROOT, new Findings()) : List.of();
+        return node instanceof MappingNode mapping ? Entry.of(mapping, YamlPath.ROOT, new Diagnostics()) : List.of();
     }
 
     private static Optional<Entry> entry(Node node, String key) {

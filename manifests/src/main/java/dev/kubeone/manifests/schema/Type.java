@@ -5,9 +5,9 @@ import org.yaml.snakeyaml.nodes.Node;
 
 /** A value type, which defines how a YAML node is parsed and how the reference describes it. */
 public interface Type<T> {
-    /** Parses {@code node}. On error, reports to {@code findings} and returns {@link #empty}. Never throws. */
+    /** Parses {@code node}. On error, reports to {@code diagnostics} and returns {@link #empty}. Never throws. */
     @Nullable
-    T read(Node node, YamlPath path, Findings findings);
+    T read(Node node, YamlPath path, Diagnostics diagnostics);
 
     /** Returns the type to use for a value under this map key. */
     default Type<T> under(String key) {

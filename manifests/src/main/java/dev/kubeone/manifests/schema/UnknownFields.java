@@ -10,5 +10,5 @@ public interface UnknownFields {
      * @param key the key node of the field
      * @param known the names of the fields that the shape defines
      */
-    void found(YamlPath path, String name, Node key, List<String> known, Findings findings);
+    void found(YamlPath path, String name, Node key, List<String> known, Diagnostics diagnostics);
 }

@@ -10,8 +10,8 @@ public record WholeNumber(Check<Integer> check) implements Type<Integer> {
     private static final Pattern DECIMAL = Pattern.compile("-?(0|[1-9][0-9]{0,8})");
 
     @Override
-    public @Nullable Integer read(Node node, YamlPath path, Findings findings) {
-        return Scalars.number(node, path, findings, DECIMAL, Integer::valueOf, check);
+    public @Nullable Integer read(Node node, YamlPath path, Diagnostics diagnostics) {
+        return Scalars.number(node, path, diagnostics, DECIMAL, Integer::valueOf, check);
     }
 
     @Override

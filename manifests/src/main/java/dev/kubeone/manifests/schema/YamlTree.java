@@ -31,28 +31,28 @@ public final class YamlTree {
     private YamlTree() {}
 
     /**
-     * Returns the root of the only document in {@code text}. On error, reports to {@code findings} and returns empty.
+     * Returns the root of the only document in {@code text}. On error, reports to {@code diagnostics} and returns empty.
      */
-    public static Optional<Node> parse(String text, Findings findings) {
+    public static Optional<Node> parse(String text, Diagnostics diagnostics) {
         if (text.length() > LONGEST) {
-            findings.problem((Mark) null, "the file is larger than 3 MB", "");
+            diagnostics.problem((Mark) null, "the file is larger than 3 MB", "");
             return Optional.empty();
         }
         if (hasLongLine(text)) {
-            findings.problem((Mark) null, "a line is longer than " + LONGEST_LINE + " characters", "Split the line");
+            diagnostics.problem((Mark) null, "a line is longer than " + LONGEST_LINE + " characters", "Split the line");
             return Optional.empty();
         }
         try {
-            return document(text, findings).filter(root -> TreeBounds.hold(root, findings));
+            return document(text, diagnostics).filter(root -> TreeBounds.hold(root, diagnostics));
         } catch (MarkedYAMLException e) {
-            findings.problem(e.getProblemMark(), "is not valid YAML: " + problem(e), noBreakSpace(text));
+            diagnostics.problem(e.getProblemMark(), "is not valid YAML: " + problem(e), noBreakSpace(text));
         } catch (ReaderException e) {
-            findings.problem((Mark) null, unreadable(e), "Save the file as UTF-8");
+            diagnostics.problem((Mark) null, unreadable(e), "Save the file as UTF-8");
         } catch (YAMLException e) {
-            findings.problem((Mark) null, "is not valid YAML: " + firstLine(String.valueOf(e.getMessage())), "");
+            diagnostics.problem((Mark) null, "is not valid YAML: " + firstLine(String.valueOf(e.getMessage())), "");
         } catch (IllegalArgumentException e) {
             // The parser throws this for a malformed tag such as "!a%20".
-            findings.problem((Mark) null, "is not valid YAML: " + firstLine(String.valueOf(e.getMessage())), "");
+            diagnostics.problem((Mark) null, "is not valid YAML: " + firstLine(String.valueOf(e.getMessage())), "");
         }
         return Optional.empty();
     }
@@ -77,14 +77,14 @@ public final class YamlTree {
         return text.length() - start > LONGEST_LINE;
     }
 
-    private static Optional<Node> document(String text, Findings findings) {
+    private static Optional<Node> document(String text, Diagnostics diagnostics) {
         LoaderOptions options = new LoaderOptions();
         options.setNestingDepthLimit(DEEPEST);
         options.setMaxAliasesForCollections(MOST_ALIASES);
         String plain = text.startsWith("\uFEFF") ? text.substring(1) : text;
         Composer composer = new Composer(new ParserImpl(new StreamReader(plain), options), new Resolver(), options);
         if (!composer.checkNode()) {
-            findings.problem((Mark) null, EMPTY, "");
+            diagnostics.problem((Mark) null, EMPTY, "");
             return Optional.empty();
         }
         Node root = composer.getNode();
@@ -92,7 +92,7 @@ public final class YamlTree {
             Node more = composer.getNode();
             // Templates often end with "---", which starts an empty document.
             if (!(more instanceof ScalarNode scalar && scalar.getValue().isEmpty())) {
-                findings.problem(more.getStartMark(), "unexpected second YAML document", "Use one file per cluster");
+                diagnostics.problem(more.getStartMark(), "unexpected second YAML document", "Use one file per cluster");
                 return Optional.empty();
             }
         }

@@ -1,5 +1,5 @@
 /**
- * Schema-driven parsing of YAML trees. Handles types, locations and findings, and is independent of the cluster model.
+ * Schema-driven parsing of YAML trees. Handles types, locations and diagnostics, and is independent of the cluster model.
  */
 @NullMarked
 package dev.kubeone.manifests.schema;

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.terraform;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Scalars;
 import dev.kubeone.manifests.schema.Suggestions;
 import dev.kubeone.manifests.schema.Trees;
@@ -17,23 +17,23 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 final class Attributes {
     private final Node node;
     private final YamlPath path;
-    private final Findings findings;
+    private final Diagnostics diagnostics;
 
-    private Attributes(Node node, YamlPath path, Findings findings) {
+    private Attributes(Node node, YamlPath path, Diagnostics diagnostics) {
         this.node = node;
         this.path = path;
-        this.findings = findings;
+        this.diagnostics = diagnostics;
     }
 
     /**
      * Returns the attributes and reports unknown ones. If the value is not an object, reports that and returns empty.
      */
-    static Optional<Attributes> of(Node node, YamlPath path, Collection<String> known, Findings findings) {
+    static Optional<Attributes> of(Node node, YamlPath path, Collection<String> known, Diagnostics diagnostics) {
         if (!(node instanceof MappingNode)) {
             String hint = node instanceof SequenceNode
                     ? "Lists were used here up to Terraform 0.11. Remove the brackets"
                     : "";
-            findings.problem(path, node, "expected an object, got " + found(node), hint);
+            diagnostics.problem(path, node, "expected an object, got " + found(node), hint);
             return Optional.empty();
         }
         for (ScalarNode key : Trees.keys(node)) {
@@ -41,10 +41,10 @@ final class Attributes {
                 String hint = Suggestions.to(key.getValue(), known)
                         .map(Suggestions::didYouMean)
                         .orElse("");
-                findings.problem(path.child(key.getValue()), key, "is not a known attribute", hint);
+                diagnostics.problem(path.child(key.getValue()), key, "is not a known attribute", hint);
             }
         }
-        return Optional.of(new Attributes(node, path, findings));
+        return Optional.of(new Attributes(node, path, diagnostics));
     }
 
     Node node() {
@@ -66,7 +66,7 @@ final class Attributes {
         if (value.isEmpty() || value.get() instanceof SequenceNode) {
             return Optional.of(value.map(Trees::items).orElse(List.of()));
         }
-        findings.problem(
+        diagnostics.problem(
                 path.child(name),
                 value.get(),
                 "expected a list, got " + found(value.get()),

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.terraform;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlPath;
 import java.util.ArrayList;
@@ -13,14 +13,14 @@ import org.yaml.snakeyaml.nodes.Tag;
 final class ControlPlaneHosts {
     private ControlPlaneHosts() {}
 
-    static List<Node> marked(List<Node> hosts, Attributes group, Findings findings) {
+    static List<Node> marked(List<Node> hosts, Attributes group, Diagnostics diagnostics) {
         List<Node> marked = new ArrayList<>(hosts);
-        group.get("leader_ip").ifPresent(leader -> lead(marked, leader, group.path(), findings));
-        group.get("untaint").ifPresent(value -> untaint(marked, value, group.path(), findings));
+        group.get("leader_ip").ifPresent(leader -> lead(marked, leader, group.path(), diagnostics));
+        group.get("untaint").ifPresent(value -> untaint(marked, value, group.path(), diagnostics));
         return marked;
     }
 
-    private static void lead(List<Node> hosts, Node leader, YamlPath path, Findings findings) {
+    private static void lead(List<Node> hosts, Node leader, YamlPath path, Diagnostics diagnostics) {
         String address = Trees.textOf(leader);
         boolean found = false;
         for (int i = 0; i < hosts.size() && !found; i++) {
@@ -31,7 +31,7 @@ final class ControlPlaneHosts {
             }
         }
         if (!found) {
-            findings.warning(
+            diagnostics.warning(
                     path.child("leader_ip"),
                     leader,
                     "does not match any control plane address; the first control plane is used as the leader");
@@ -43,9 +43,9 @@ final class ControlPlaneHosts {
         return value.map(Trees::textOf).filter(address::equals).isPresent();
     }
 
-    private static void untaint(List<Node> hosts, Node value, YamlPath path, Findings findings) {
+    private static void untaint(List<Node> hosts, Node value, YamlPath path, Diagnostics diagnostics) {
         if (!Tag.BOOL.equals(value.getTag())) {
-            findings.problem(
+            diagnostics.problem(
                     path.child("untaint"), value, "expected true or false, got " + Attributes.found(value), "");
         } else if (Trees.textOf(value).equals("true")) {
             Node none = Trees.list(List.of(), value.getStartMark());

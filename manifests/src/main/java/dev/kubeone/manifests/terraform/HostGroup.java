@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.terraform;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Scalars;
 import dev.kubeone.manifests.schema.Trees;
 import java.util.ArrayList;
@@ -48,11 +48,11 @@ final class HostGroup {
             Map.entry("annotations", "annotations"));
 
     private final Attributes group;
-    private final Findings findings;
+    private final Diagnostics diagnostics;
 
-    HostGroup(Attributes group, Findings findings) {
+    HostGroup(Attributes group, Diagnostics diagnostics) {
         this.group = group;
-        this.findings = findings;
+        this.diagnostics = diagnostics;
     }
 
     /** Names of all attributes. */
@@ -71,7 +71,7 @@ final class HostGroup {
         List<Node> privates = items(names, lists, PRIVATE);
         if (!publics.isEmpty() && privates.size() > publics.size()) {
             String message = "has " + privates.size() + " entries, but " + PUBLIC + " has " + publics.size();
-            findings.problem(
+            diagnostics.problem(
                     group.path().child(PRIVATE),
                     privates.get(publics.size()),
                     message,
@@ -117,14 +117,14 @@ final class HostGroup {
                 .forEach(name ->
                         group.get(name).ifPresent(value -> fields.add(field(SHARED.getOrDefault(name, name), value))));
         group.get(KUBELET)
-                .flatMap(value -> KubeletSettings.of(value, group.path().child(KUBELET), findings))
+                .flatMap(value -> KubeletSettings.of(value, group.path().child(KUBELET), diagnostics))
                 .ifPresent(value -> fields.add(field("kubelet", value)));
         return fields;
     }
 
     private void warnOfSurplus(List<Node> hostnames, int hosts) {
         if (hostnames.size() > hosts) {
-            findings.warning(
+            diagnostics.warning(
                     group.path().child("hostnames"),
                     hostnames.get(hosts),
                     "has " + hostnames.size() + " entries for " + hosts + " addresses; the extra entries are ignored");

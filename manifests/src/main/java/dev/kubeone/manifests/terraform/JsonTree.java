@@ -3,7 +3,7 @@ package dev.kubeone.manifests.terraform;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Origin;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlPath;
@@ -22,13 +22,13 @@ final class JsonTree {
 
     private final JsonParser json;
     private final boolean sensitive;
-    private final Findings findings;
+    private final Diagnostics diagnostics;
     private int nodes;
 
-    JsonTree(JsonParser json, boolean sensitive, Findings findings) {
+    JsonTree(JsonParser json, boolean sensitive, Diagnostics diagnostics) {
         this.json = json;
         this.sensitive = sensitive;
-        this.findings = findings;
+        this.diagnostics = diagnostics;
     }
 
     /** Reads the value at the current token and leaves the parser at the end of the value. */
@@ -72,7 +72,7 @@ final class JsonTree {
     private String shown() throws IOException {
         String text = json.getText();
         if (sensitive) {
-            findings.conceal(text);
+            diagnostics.conceal(text);
         }
         return text;
     }

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.terraform;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlPath;
 import java.util.ArrayList;
@@ -28,26 +28,26 @@ final class KubeletSettings {
     private KubeletSettings() {}
 
     /** Returns the settings in manifest format. */
-    static Optional<Node> of(Node node, YamlPath path, Findings findings) {
+    static Optional<Node> of(Node node, YamlPath path, Diagnostics diagnostics) {
         List<String> known = new ArrayList<>(PAIRS.keySet());
         known.addAll(PLAIN.keySet());
-        return Attributes.of(node, path, known, findings).map(attributes -> {
+        return Attributes.of(node, path, known, diagnostics).map(attributes -> {
             List<NodeTuple> fields = new ArrayList<>();
             PLAIN.forEach((name, field) -> Trees.get(node, name)
                     .filter(value -> !Trees.textOf(value).isEmpty())
                     .ifPresent(value -> fields.add(field(field, value))));
             PAIRS.forEach((name, field) -> attributes
                     .get(name)
-                    .ifPresent(value -> fields.add(field(field, pairs(name, value, path.child(name), findings)))));
+                    .ifPresent(value -> fields.add(field(field, pairs(name, value, path.child(name), diagnostics)))));
             return Trees.mapping(fields, node.getStartMark());
         });
     }
 
-    private static Node pairs(String name, Node value, YamlPath path, Findings findings) {
+    private static Node pairs(String name, Node value, YamlPath path, Diagnostics diagnostics) {
         char sign = name.equals("eviction_hard") ? '<' : '=';
         List<NodeTuple> entries = new ArrayList<>();
         if (!(value instanceof ScalarNode)) {
-            findings.problem(
+            diagnostics.problem(
                     path, value, "expected a string such as " + example(sign) + ", got " + Attributes.found(value), "");
             return Trees.mapping(entries, value.getStartMark());
         }
@@ -58,7 +58,7 @@ final class KubeletSettings {
                         Trees.text(pair.substring(0, at).strip(), value.getStartMark()),
                         Trees.text(pair.substring(at + 1).strip(), value.getStartMark())));
             } else if (!pair.isBlank()) {
-                findings.problem(
+                diagnostics.problem(
                         path, value, "expected a string such as " + example(sign) + ", got a different format", "");
                 break;
             }

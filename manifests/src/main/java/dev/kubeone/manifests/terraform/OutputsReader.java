@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Origin;
 import dev.kubeone.manifests.schema.YamlPath;
 import java.io.IOException;
@@ -48,21 +48,21 @@ final class OutputsReader {
             Arrays.stream(Output.values()).collect(Collectors.toMap(Output::key, Function.identity()));
 
     private final byte[] content;
-    private final Findings findings;
+    private final Diagnostics diagnostics;
     private final Set<String> sensitive = new HashSet<>();
     private final Set<String> others = new TreeSet<>();
     private final Map<Output, Node> values = new EnumMap<>(Output.class);
     private boolean encrypted;
     private boolean told;
 
-    private OutputsReader(byte[] content, Findings findings) {
+    private OutputsReader(byte[] content, Diagnostics diagnostics) {
         this.content = WrappedOutput.unwrapped(content);
-        this.findings = findings;
+        this.diagnostics = diagnostics;
     }
 
-    /** Returns the values of the KubeOne outputs. On error, reports to {@code findings} and returns empty. */
-    static Optional<Map<Output, Node>> read(TerraformFile file, Findings findings) {
-        OutputsReader reader = new OutputsReader(file.content(), findings);
+    /** Returns the values of the KubeOne outputs. On error, reports to {@code diagnostics} and returns empty. */
+    static Optional<Map<Output, Node>> read(TerraformFile file, Diagnostics diagnostics) {
+        OutputsReader reader = new OutputsReader(file.content(), diagnostics);
         return reader.readable() && reader.hasContract() ? Optional.of(reader.values) : Optional.empty();
     }
 
@@ -172,7 +172,7 @@ final class OutputsReader {
             json.nextToken();
             if (value) {
                 YamlPath path = YamlPath.ROOT.child(name).child("value");
-                values.put(output, new JsonTree(json, sensitive.contains(name), findings).read(path));
+                values.put(output, new JsonTree(json, sensitive.contains(name), diagnostics).read(path));
                 found = true;
             } else {
                 json.skipChildren();
@@ -184,7 +184,7 @@ final class OutputsReader {
     }
 
     private void report(Mark mark, String message, String hint) {
-        findings.problem(mark, message, hint);
+        diagnostics.problem(mark, message, hint);
         told = true;
     }
 

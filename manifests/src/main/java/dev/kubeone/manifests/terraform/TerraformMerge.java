@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.terraform;
 
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.DisplayValue;
-import dev.kubeone.manifests.schema.Findings;
 import dev.kubeone.manifests.schema.Scalars;
 import dev.kubeone.manifests.schema.Suggestions;
 import dev.kubeone.manifests.schema.Trees;
@@ -18,7 +18,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * Merges Terraform outputs into the manifest tree before it is parsed. All rules therefore apply to the merged result,
- * and findings about Terraform values identify the output and attribute.
+ * and diagnostics about Terraform values identify the output and attribute.
  *
  * <p>Terraform takes precedence for the API endpoint, the cluster name and the control planes. Static workers are
  * appended. The manifest takes precedence for the provider, the proxy and the worker sets, for which Terraform only
@@ -38,31 +38,31 @@ public final class TerraformMerge {
 
     private final Map<Output, Node> outputs;
     private final List<String> providers;
-    private final Findings findings;
+    private final Diagnostics diagnostics;
     private Node root;
 
-    private TerraformMerge(Node root, Map<Output, Node> outputs, List<String> providers, Findings findings) {
+    private TerraformMerge(Node root, Map<Output, Node> outputs, List<String> providers, Diagnostics diagnostics) {
         this.providers = providers;
         this.root = root;
         this.outputs = outputs;
-        this.findings = findings;
+        this.diagnostics = diagnostics;
     }
 
     /**
-     * Returns the manifest tree merged with the Terraform outputs, and reports problems to {@code findings}.
+     * Returns the manifest tree merged with the Terraform outputs, and reports problems to {@code diagnostics}.
      *
      * @param providers the manifest names of all providers
      */
-    public static Node merged(Node manifest, TerraformFile file, List<String> providers, Findings findings) {
+    public static Node merged(Node manifest, TerraformFile file, List<String> providers, Diagnostics diagnostics) {
         if (!file.given()) {
             return manifest;
         }
-        Optional<Map<Output, Node>> outputs = OutputsReader.read(file, findings);
+        Optional<Map<Output, Node>> outputs = OutputsReader.read(file, diagnostics);
         if (outputs.isEmpty()) {
-            GIVEN.forEach(findings::doubt);
+            GIVEN.forEach(diagnostics::doubt);
             return manifest;
         }
-        TerraformMerge merge = new TerraformMerge(manifest, outputs.get(), providers, findings);
+        TerraformMerge merge = new TerraformMerge(manifest, outputs.get(), providers, diagnostics);
         merge.api();
         merge.hosts();
         merge.staticWorkers();
@@ -92,8 +92,8 @@ public final class TerraformMerge {
         YamlPath path = output.get().path().child("control_plane");
         Optional<Node> value = output.get().get("control_plane");
         if (value.isPresent()) {
-            Attributes.of(value.get(), path, known, findings)
-                    .ifPresentOrElse(this::controlPlane, () -> GIVEN.forEach(findings::doubt));
+            Attributes.of(value.get(), path, known, diagnostics)
+                    .ifPresentOrElse(this::controlPlane, () -> GIVEN.forEach(diagnostics::doubt));
         } else {
             noHosts(output.get(), "has no control_plane");
         }
@@ -103,14 +103,14 @@ public final class TerraformMerge {
         group.get("cluster_name").ifPresent(value -> put(value, "name"));
         group.get("cloud_provider")
                 .ifPresent(value -> provider(value, group.path().child("cloud_provider")));
-        Optional<List<Node>> hosts = new HostGroup(group, findings).hosts();
+        Optional<List<Node>> hosts = new HostGroup(group, diagnostics).hosts();
         if (hosts.isEmpty()) {
-            findings.doubt("controlPlane");
-            findings.doubt("apiEndpoint");
+            diagnostics.doubt("controlPlane");
+            diagnostics.doubt("apiEndpoint");
         } else if (hosts.get().isEmpty()) {
             noHosts(group, "has no hosts: public_address and private_address are missing or empty");
         } else {
-            replaceHosts(ControlPlaneHosts.marked(hosts.get(), group, findings), group.node());
+            replaceHosts(ControlPlaneHosts.marked(hosts.get(), group, diagnostics), group.node());
         }
         ofProvider(group);
     }
@@ -118,7 +118,7 @@ public final class TerraformMerge {
     private void replaceHosts(List<Node> hosts, Node group) {
         Trees.get(root, CONTROL_PLANE_HOSTS)
                 .filter(own -> !Trees.items(own).isEmpty())
-                .ifPresent(own -> findings.warning(
+                .ifPresent(own -> diagnostics.warning(
                         YamlPath.of(CONTROL_PLANE_HOSTS),
                         own,
                         "is overridden by the control plane hosts in the Terraform output"));
@@ -130,8 +130,8 @@ public final class TerraformMerge {
         boolean none = Stream.of("hosts", "nodeSets")
                 .allMatch(list -> Trees.get(root, List.of("controlPlane", list)).isEmpty());
         if (none) {
-            findings.problem(object.path(), object.node(), message, "");
-            GIVEN.forEach(findings::doubt);
+            diagnostics.problem(object.path(), object.node(), message, "");
+            GIVEN.forEach(diagnostics::doubt);
         }
     }
 
@@ -143,8 +143,8 @@ public final class TerraformMerge {
                     .map(Suggestions::didYouMean)
                     .orElse("");
             String message = "expected one of " + String.join(", ", providers) + ", got " + Attributes.found(value);
-            findings.problem(path, value, message, hint);
-            findings.doubt("cloudProvider");
+            diagnostics.problem(path, value, message, hint);
+            diagnostics.doubt("cloudProvider");
             return;
         }
         Optional<String> own = providers.stream()
@@ -155,7 +155,8 @@ public final class TerraformMerge {
             put(Trees.mapping(List.of(), value.getStartMark()), "cloudProvider", provider);
         } else if (!own.get().equals(provider)) {
             String message = "is " + DisplayValue.quoted(name) + ", but the manifest's cloudProvider is " + own.get();
-            findings.problem(path, value, message, "Use the manifest of that cluster, or make the two providers match");
+            diagnostics.problem(
+                    path, value, message, "Use the manifest of that cluster, or make the two providers match");
         }
     }
 
@@ -177,7 +178,7 @@ public final class TerraformMerge {
         value(Output.STATIC_WORKERS).ifPresent(groups -> {
             YamlPath path = path(Output.STATIC_WORKERS);
             if (!(groups instanceof MappingNode)) {
-                findings.problem(path, groups, "expected an object of groups, got " + Attributes.found(groups), "");
+                diagnostics.problem(path, groups, "expected an object of groups, got " + Attributes.found(groups), "");
                 return;
             }
             List<String> known = HostGroup.names().toList();
@@ -187,8 +188,8 @@ public final class TerraformMerge {
                     .map(ScalarNode::getValue)
                     .sorted()
                     .forEach(name -> Trees.get(groups, name)
-                            .flatMap(group -> Attributes.of(group, path.child(name), known, findings))
-                            .flatMap(group -> new HostGroup(group, findings).hosts())
+                            .flatMap(group -> Attributes.of(group, path.child(name), known, diagnostics))
+                            .flatMap(group -> new HostGroup(group, diagnostics).hosts())
                             .ifPresent(hosts::addAll));
             if (!hosts.isEmpty()) {
                 put(Trees.list(hosts, groups.getStartMark()), "staticWorkers", "hosts");
@@ -203,7 +204,7 @@ public final class TerraformMerge {
                     && Trees.keys(proxy).stream().map(ScalarNode::getValue).allMatch(PROXY::contains);
             if (!ours) {
                 String message = "is ignored, because it is not an object with http, https and noProxy";
-                findings.warning(path(Output.PROXY), proxy, message);
+                diagnostics.warning(path(Output.PROXY), proxy, message);
                 return;
             }
             PROXY.forEach(field -> {
@@ -221,12 +222,12 @@ public final class TerraformMerge {
         value(Output.WORKERS).ifPresent(workers -> {
             YamlPath path = path(Output.WORKERS);
             if (!(workers instanceof MappingNode)) {
-                findings.problem(
+                diagnostics.problem(
                         path, workers, "expected an object of worker sets, got " + Attributes.found(workers), "");
                 return;
             }
             List<Node> own = Trees.get(root, "dynamicWorkers").map(Trees::items).orElse(List.of());
-            List<Node> sets = WorkerSets.merged(own, workers, path, findings);
+            List<Node> sets = WorkerSets.merged(own, workers, path, diagnostics);
             if (!sets.isEmpty()) {
                 put(
                         Trees.list(
@@ -257,7 +258,7 @@ public final class TerraformMerge {
     }
 
     private Optional<Attributes> attributes(Output output, List<String> known) {
-        return value(output).flatMap(value -> Attributes.of(value, path(output), known, findings));
+        return value(output).flatMap(value -> Attributes.of(value, path(output), known, diagnostics));
     }
 
     private static YamlPath path(Output output) {

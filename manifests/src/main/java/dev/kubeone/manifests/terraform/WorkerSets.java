@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.terraform;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlPath;
 import java.util.ArrayList;
@@ -28,16 +28,16 @@ final class WorkerSets {
     private static final List<String> KNOWN = List.of("name", "replicas", "providerSpec");
 
     private final List<Node> sets;
-    private final Findings findings;
+    private final Diagnostics diagnostics;
 
-    private WorkerSets(List<Node> sets, Findings findings) {
+    private WorkerSets(List<Node> sets, Diagnostics diagnostics) {
         this.sets = new ArrayList<>(sets);
-        this.findings = findings;
+        this.diagnostics = diagnostics;
     }
 
     /** Returns the merged sets. Sets that exist only in Terraform are appended, sorted by name. */
-    static List<Node> merged(List<Node> manifest, Node terraform, YamlPath path, Findings findings) {
-        WorkerSets merge = new WorkerSets(manifest, findings);
+    static List<Node> merged(List<Node> manifest, Node terraform, YamlPath path, Diagnostics diagnostics) {
+        WorkerSets merge = new WorkerSets(manifest, diagnostics);
         Trees.keys(terraform).stream()
                 .sorted(Comparator.comparing(ScalarNode::getValue))
                 .forEach(name -> Trees.get(terraform, name.getValue())
@@ -46,7 +46,7 @@ final class WorkerSets {
     }
 
     private void add(ScalarNode name, Node value, YamlPath path) {
-        if (Attributes.of(value, path, KNOWN, findings).isEmpty()) {
+        if (Attributes.of(value, path, KNOWN, diagnostics).isEmpty()) {
             return;
         }
         for (int i = 0; i < sets.size(); i++) {

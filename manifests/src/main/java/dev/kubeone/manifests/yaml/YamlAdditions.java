@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.yaml;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +13,7 @@ public final class YamlAdditions {
 
     /** Returns the value of a field of a YAML mapping. */
     public static YamlValue parse(String mapping, String field) {
-        return YamlReading.read(mapping, new Findings())
+        return YamlReading.read(mapping, new Diagnostics())
                 .flatMap(root -> root instanceof YamlMap map ? map.get(field) : Optional.empty())
                 .orElseThrow(() -> new IllegalArgumentException("not a YAML mapping with the field " + field));
     }

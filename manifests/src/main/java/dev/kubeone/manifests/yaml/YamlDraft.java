@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.yaml;
 
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,12 +26,12 @@ public final class YamlDraft {
     /**
      * Parses a document.
      *
-     * @return empty if the document cannot be edited; the reason is reported to {@code findings}
+     * @return empty if the document cannot be edited; the reason is reported to {@code diagnostics}
      */
-    public static Optional<YamlDraft> of(TracedText text, Findings findings) {
-        Optional<YamlValue> root = YamlReading.read(text.text(), findings);
+    public static Optional<YamlDraft> of(TracedText text, Diagnostics diagnostics) {
+        Optional<YamlValue> root = YamlReading.read(text.text(), diagnostics);
         if (root.isPresent() && !(root.get() instanceof YamlMap)) {
-            findings.problem((org.yaml.snakeyaml.error.Mark) null, "the file must contain a YAML mapping", "");
+            diagnostics.problem((org.yaml.snakeyaml.error.Mark) null, "the file must contain a YAML mapping", "");
         }
         return root.filter(YamlMap.class::isInstance).map(map -> new YamlDraft(text, (YamlMap) map));
     }
@@ -173,7 +173,7 @@ public final class YamlDraft {
     public record Result(TracedText text, boolean kept) {}
 
     private static boolean parsesTo(String text, YamlValue expected) {
-        return YamlReading.read(text, new Findings()).filter(expected::same).isPresent();
+        return YamlReading.read(text, new Diagnostics()).filter(expected::same).isPresent();
     }
 
     /** Returns the original offset of a value, or of its first descendant that existed in the original. */

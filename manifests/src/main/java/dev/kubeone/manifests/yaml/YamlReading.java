@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.yaml;
 
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Entry;
-import dev.kubeone.manifests.schema.Findings;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
 import java.util.ArrayList;
@@ -17,17 +17,17 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /** Parses the values of a document, expanding each alias into a separate copy. */
 final class YamlReading {
-    private final Findings findings;
+    private final Diagnostics diagnostics;
 
-    private YamlReading(Findings findings) {
-        this.findings = findings;
+    private YamlReading(Diagnostics diagnostics) {
+        this.diagnostics = diagnostics;
     }
 
-    /** Returns the values. On error, reports to {@code findings} and returns empty. */
-    static Optional<YamlValue> read(String text, Findings findings) {
-        return YamlTree.parse(text, findings)
-                .map(root -> new YamlReading(findings).value(root, () -> YamlPath.ROOT))
-                .filter(value -> findings.problems().isEmpty());
+    /** Returns the values. On error, reports to {@code diagnostics} and returns empty. */
+    static Optional<YamlValue> read(String text, Diagnostics diagnostics) {
+        return YamlTree.parse(text, diagnostics)
+                .map(root -> new YamlReading(diagnostics).value(root, () -> YamlPath.ROOT))
+                .filter(value -> diagnostics.problems().isEmpty());
     }
 
     private YamlValue value(Node node, Supplier<YamlPath> path) {
@@ -54,7 +54,7 @@ final class YamlReading {
 
     private Map<String, YamlValue> entries(MappingNode mapping, Supplier<YamlPath> path) {
         Map<String, YamlValue> entries = new LinkedHashMap<>();
-        for (Entry entry : Entry.of(mapping, path, findings)) {
+        for (Entry entry : Entry.of(mapping, path, diagnostics)) {
             entries.put(entry.name(), value(entry.value(), () -> path.get().child(entry.name())));
         }
         return entries;

@@ -3,7 +3,7 @@ package dev.kubeone.manifests.credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.credentials.CredentialSources.Role;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -128,11 +128,11 @@ class CredentialsTest {
 
     @Test
     void aFileIsAFlatMappingOfTexts() {
-        Findings findings = new Findings();
+        Diagnostics diagnostics = new Diagnostics();
 
-        assertThat(CredentialsFile.read("HCLOUD_TOKEN: abc\ncloudConfig: |\n  a: b\nPORT: 9440\n", findings))
+        assertThat(CredentialsFile.read("HCLOUD_TOKEN: abc\ncloudConfig: |\n  a: b\nPORT: 9440\n", diagnostics))
                 .hasValue(Map.of("HCLOUD_TOKEN", "abc", "cloudConfig", "a: b\n", "PORT", "9440"));
-        assertThat(findings.problems()).isEmpty();
+        assertThat(diagnostics.problems()).isEmpty();
     }
 
     @Test
@@ -140,10 +140,10 @@ class CredentialsTest {
         for (String text : new String[] {
             "A: {b: hunter2}\n", "- hunter2\n", "A: 'hunter2\n", "A: hunter2\nA: hunter2\n", "A: hunter2: b\n"
         }) {
-            Findings findings = new Findings();
-            assertThat(CredentialsFile.read(text, findings)).as(text).isEmpty();
-            assertThat(findings.problems()).as(text).isNotEmpty();
-            assertThat(findings.problems().toString()).doesNotContain("hunter2");
+            Diagnostics diagnostics = new Diagnostics();
+            assertThat(CredentialsFile.read(text, diagnostics)).as(text).isEmpty();
+            assertThat(diagnostics.problems()).as(text).isNotEmpty();
+            assertThat(diagnostics.problems().toString()).doesNotContain("hunter2");
         }
     }
 }

@@ -12,7 +12,7 @@ import dev.kubeone.manifests.migration.MigrationNote;
 import dev.kubeone.manifests.migration.MigrationRefusedException;
 import dev.kubeone.manifests.migration.Obstacle;
 import dev.kubeone.manifests.migration.OldManifests;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.manifests.terraform.TerraformFile;
@@ -106,13 +106,13 @@ class SharedNodesTest {
     void readingDoesNotMutateTree(int seed) {
         for (String plain : List.of(GeneratedManifests.text(new Random(seed)), newer(seed))) {
             String text = SharedNodes.text(plain, new Random(seed));
-            Findings findings = new Findings();
-            Node root = YamlTree.parse(text, findings).orElseThrow();
+            Diagnostics diagnostics = new Diagnostics();
+            Node root = YamlTree.parse(text, diagnostics).orElseThrow();
             String before = SharedNodes.written(root);
 
-            Node whole = new Overlay(TERRAFORM, CREDENTIALS).over(Beta3.asBeta2(root, findings), findings);
+            Node whole = new Overlay(TERRAFORM, CREDENTIALS).over(Beta3.asBeta2(root, diagnostics), diagnostics);
             String laidOver = SharedNodes.written(whole);
-            ClusterFields.SHAPE.read(whole, YamlPath.ROOT, findings);
+            ClusterFields.SHAPE.read(whole, YamlPath.ROOT, diagnostics);
 
             assertThat(SharedNodes.written(root)).isEqualTo(before);
             assertThat(SharedNodes.written(whole)).isEqualTo(laidOver).isNotEqualTo(before);

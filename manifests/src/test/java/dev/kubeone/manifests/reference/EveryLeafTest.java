@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.fields.UpstreamFields;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -118,9 +118,9 @@ class EveryLeafTest {
 
     private static Optional<KubeOneCluster> read(JsonNode tree) {
         try {
-            var findings = new Findings();
-            return YamlTree.parse(YAML.writeValueAsString(tree), findings)
-                    .map(root -> ClusterFields.SHAPE.read(root, YamlPath.ROOT, findings));
+            var diagnostics = new Diagnostics();
+            return YamlTree.parse(YAML.writeValueAsString(tree), diagnostics)
+                    .map(root -> ClusterFields.SHAPE.read(root, YamlPath.ROOT, diagnostics));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }

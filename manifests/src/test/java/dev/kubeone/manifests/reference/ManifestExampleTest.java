@@ -6,7 +6,7 @@ import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.fields.UpstreamFields;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.manifests.reading.ReadResult;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
 import java.util.stream.Collectors;
@@ -37,28 +37,28 @@ class ManifestExampleTest {
 
     @Test
     void everyFieldOfFullManifestIsValid() {
-        Findings findings = found();
+        Diagnostics diagnostics = found();
 
-        assertThat(findings.problems()).isEmpty();
+        assertThat(diagnostics.problems()).isEmpty();
     }
 
     @Test
     void containsEveryEffectiveKubeOneField() {
-        Findings findings = found();
+        Diagnostics diagnostics = found();
 
         assertThat(UpstreamFields.leaves().stream()
                         .filter(leaf -> !UpstreamFields.ignored(leaf))
                         .map(leaf -> leaf.replaceAll("(\\[\\]|\\{\\})$", ""))
                         .toList())
-                .allSatisfy(leaf -> assertThat(findings.given(leaf)).as(leaf).isTrue());
+                .allSatisfy(leaf -> assertThat(diagnostics.given(leaf)).as(leaf).isTrue());
     }
 
-    private static Findings found() {
-        Findings findings = new Findings();
-        assertThat(YamlTree.parse(uncommented(), findings)
-                        .map(root -> ClusterFields.SHAPE.read(root, YamlPath.ROOT, findings)))
+    private static Diagnostics found() {
+        Diagnostics diagnostics = new Diagnostics();
+        assertThat(YamlTree.parse(uncommented(), diagnostics)
+                        .map(root -> ClusterFields.SHAPE.read(root, YamlPath.ROOT, diagnostics)))
                 .isPresent();
-        return findings;
+        return diagnostics;
     }
 
     private static String uncommented() {

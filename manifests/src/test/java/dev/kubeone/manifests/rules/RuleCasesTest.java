@@ -9,7 +9,7 @@ import dev.kubeone.manifests.golden.ReadingCases;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.manifests.schema.Check;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.Shape;
 import dev.kubeone.manifests.schema.Type;
@@ -152,12 +152,12 @@ class RuleCasesTest {
     }
 
     private static List<String> brokenRules(Path file) throws IOException {
-        Findings findings = new Findings(secret -> ManifestReader.UNSEALED);
-        KubeOneCluster cluster = YamlTree.parse(Files.readString(file), findings)
-                .map(root -> ClusterFields.SHAPE.read(root, YamlPath.ROOT, findings))
+        Diagnostics diagnostics = new Diagnostics(secret -> ManifestReader.UNSEALED);
+        KubeOneCluster cluster = YamlTree.parse(Files.readString(file), diagnostics)
+                .map(root -> ClusterFields.SHAPE.read(root, YamlPath.ROOT, diagnostics))
                 .map(read -> ClusterDefaults.filled(read, KubernetesReleases.bundled()))
                 .orElseThrow();
-        assertThat(findings.problems()).as("the values alone are good").isEmpty();
+        assertThat(diagnostics.problems()).as("the values alone are good").isEmpty();
         return Rules.all().stream()
                 .filter(rule -> breaks(cluster, rule))
                 .map(Rule::name)
@@ -165,9 +165,9 @@ class RuleCasesTest {
     }
 
     private static boolean breaks(KubeOneCluster cluster, Rule rule) {
-        Findings findings = new Findings();
-        rule.check(cluster, findings);
-        return !findings.problems().isEmpty() || !findings.warnings().isEmpty();
+        Diagnostics diagnostics = new Diagnostics();
+        rule.check(cluster, diagnostics);
+        return !diagnostics.problems().isEmpty() || !diagnostics.warnings().isEmpty();
     }
 
     private static String camel(String constant) {

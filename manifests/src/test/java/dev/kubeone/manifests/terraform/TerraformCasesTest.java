@@ -8,7 +8,7 @@ import dev.kubeone.manifests.golden.Golden;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.manifests.reading.ReadResult;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.model.manifest.CloudProvider;
 import java.io.IOException;
@@ -39,12 +39,12 @@ class TerraformCasesTest {
     @ParameterizedTest
     @MethodSource("cases")
     void outputsBecomeManifest(Path folder) throws IOException {
-        Findings findings = new Findings();
-        Node manifest = YamlTree.parse(Files.readString(folder.resolve("kubeone.yaml")), findings)
+        Diagnostics diagnostics = new Diagnostics();
+        Node manifest = YamlTree.parse(Files.readString(folder.resolve("kubeone.yaml")), diagnostics)
                 .orElseThrow();
         String before = dump(manifest);
 
-        Node merged = TerraformMerge.merged(manifest, outputs(folder), CloudProvider.NAMES, findings);
+        Node merged = TerraformMerge.merged(manifest, outputs(folder), CloudProvider.NAMES, diagnostics);
 
         Golden.check(folder.resolve("kubeone.out"), dump(merged));
         assertThat(dump(manifest)).as("the manifest's own tree").isEqualTo(before);

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.manifests.reading.ReadResult;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.model.manifest.CloudProvider;
@@ -63,16 +63,16 @@ class TerraformExamplesTest {
     void outputsMatchContract(Path folder) throws IOException {
         String name = folder.getFileName().toString();
         ObjectNode outputs = outputs(Files.readAllLines(folder.resolve("output.tf")));
-        Findings findings = new Findings();
-        Node manifest = YamlTree.parse("kind: KubeOneCluster", findings).orElseThrow();
+        Diagnostics diagnostics = new Diagnostics();
+        Node manifest = YamlTree.parse("kind: KubeOneCluster", diagnostics).orElseThrow();
 
         Node merged = TerraformMerge.merged(
                 manifest,
                 new TerraformFile("output.tf", JSON.writeValueAsBytes(outputs)),
                 CloudProvider.NAMES,
-                findings);
+                diagnostics);
 
-        assertThat(findings.problems()).as(outputs.toPrettyString()).isEmpty();
+        assertThat(diagnostics.problems()).as(outputs.toPrettyString()).isEmpty();
         assertThat(Trees.get(merged, List.of("cloudProvider", name))).isPresent();
         assertThat(Trees.get(merged, List.of("controlPlane", "hosts")))
                 .hasValueSatisfying(hosts -> assertThat(Trees.items(hosts)).hasSize(1));

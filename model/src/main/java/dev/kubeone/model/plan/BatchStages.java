@@ -5,16 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** Builds the stages of a batched rollout, with a gate after each batch. Has no side effects. */
+/** Builds the stages of work in batches, with a gate after each batch. Has no side effects. */
 public final class BatchStages {
-    private final Rollout rollout;
+    private final BatchPolicy batchPolicy;
 
-    public BatchStages(Rollout rollout) {
-        this.rollout = rollout;
+    public BatchStages(BatchPolicy batchPolicy) {
+        this.batchPolicy = batchPolicy;
     }
 
     /**
-     * @param of the title of the rollout, such as "Upgrade workers"
+     * @param of the title of the work, such as "Upgrade workers"
      * @param lanes one lane per worker
      * @param gate the unnumbered step to run between batches
      */
@@ -27,7 +27,7 @@ public final class BatchStages {
         return of(of, lanes, gates, 0);
     }
 
-    /** Regroups the remaining batches using this rollout's limits. Other stages are unchanged. */
+    /** Regroups the remaining batches using this policy's limits. Other stages are unchanged. */
     public List<Stage> recut(List<Stage> left) {
         var recut = new ArrayList<Stage>();
         var cut = new LinkedHashSet<String>();
@@ -45,7 +45,7 @@ public final class BatchStages {
     private List<Stage> of(String of, List<Lane> lanes, List<PlannedStep> gates, int begun) {
         var byHost = new LinkedHashMap<String, Lane>();
         lanes.forEach(lane -> byHost.put(lane.host(), lane));
-        var batches = rollout.batches(List.copyOf(byHost.keySet()), begun);
+        var batches = batchPolicy.batches(List.copyOf(byHost.keySet()), begun);
         var stages = new ArrayList<Stage>();
         for (var n = 0; n < batches.size(); n++) {
             var number = begun + n + 1;

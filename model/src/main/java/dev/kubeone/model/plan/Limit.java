@@ -36,7 +36,7 @@ public record Limit(int number, boolean percent) {
         return percent ? hosts * number / 100 : number;
     }
 
-    /** Like {@link #of}, but at least 1, because a rollout with a limit of 0 could not start. */
+    /** Like {@link #of}, but at least 1, because no batch could start with a limit of 0. */
     public int atLeastOneOf(int hosts) {
         return Math.max(1, of(hosts));
     }

@@ -3,7 +3,7 @@ package dev.kubeone.model.plan;
 /**
  * Classifies a stage so that a run can pause or request approval before it.
  *
- * @param of the title of the rollout that a batch or gate belongs to, such as "Upgrade workers to 1.35.4"; otherwise ""
+ * @param of the title of the work that a batch or gate belongs to, such as "Upgrade workers to 1.35.4"; otherwise ""
  * @param number the 1-based number of a batch or gate; otherwise 0
  */
 public record Part(Kind kind, String of, int number) {

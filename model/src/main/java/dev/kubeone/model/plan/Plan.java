@@ -38,7 +38,7 @@ public record Plan(
         List<String> warnings,
         List<Finding> findings,
         String hash,
-        Rollout rollout,
+        BatchPolicy rollout,
         Map<String, Failure> quarantined,
         String action,
         List<String> next,
@@ -46,7 +46,7 @@ public record Plan(
     public Plan {
         action = action == null ? "" : action;
         next = next == null ? List.of() : List.copyOf(next);
-        rollout = rollout == null ? Rollout.NONE : rollout;
+        rollout = rollout == null ? BatchPolicy.NONE : rollout;
         quarantined = quarantined == null ? Map.of() : Map.copyOf(quarantined);
         hosts = List.copyOf(hosts);
         stages = List.copyOf(stages);

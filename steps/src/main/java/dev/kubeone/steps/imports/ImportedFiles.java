@@ -1,7 +1,7 @@
 package dev.kubeone.steps.imports;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.kubeone.manifests.schema.Findings;
+import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.model.imports.ImportRequest;
@@ -145,7 +145,7 @@ record ImportedFiles(ImportRequest request, Function<Collection<String>, Setting
         if (content.startsWith("-----BEGIN CERTIFICATE") || content.startsWith("-----BEGIN PUBLIC KEY")) {
             return true;
         }
-        return YamlTree.parse(content, new Findings())
+        return YamlTree.parse(content, new Diagnostics())
                 .flatMap(root -> Trees.get(root, "kind"))
                 .map(Trees::textOf)
                 .filter(PUBLIC_KINDS.asMatchPredicate())

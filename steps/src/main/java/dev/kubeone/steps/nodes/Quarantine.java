@@ -50,7 +50,9 @@ public record Quarantine(ClusterView view, Map<String, Failure> hosts) {
     public static Quarantine of(ClusterView view) {
         var dead = new TreeMap<String, Failure>();
         view.workers().forEach(host -> why(view, host).ifPresent(failure -> dead.put(host.name(), failure)));
-        return dead.size() > WorkerGroups.rollout(view.manifest()).failureBudget() ? none(view) : without(view, dead);
+        return dead.size() > WorkerGroups.batchPolicy(view.manifest()).failureBudget()
+                ? none(view)
+                : without(view, dead);
     }
 
     private static Quarantine without(ClusterView view, Map<String, Failure> dead) {

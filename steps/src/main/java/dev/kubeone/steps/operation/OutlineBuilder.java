@@ -1,12 +1,12 @@
 package dev.kubeone.steps.operation;
 
+import dev.kubeone.model.plan.BatchPolicy;
 import dev.kubeone.model.plan.BatchStages;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Lane;
 import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.Rollout;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class OutlineBuilder {
     private ClusterView view;
     private String passing = "";
-    private Rollout rollout = Rollout.NONE;
+    private BatchPolicy batchPolicy = BatchPolicy.NONE;
     private final List<Stage> stages = new ArrayList<>();
     private final List<Plan.Kept> kept = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
@@ -56,8 +56,8 @@ public final class OutlineBuilder {
     }
 
     /** Sets how batched stages are split. The plan includes this setting. */
-    public OutlineBuilder rollout(Rollout how) {
-        rollout = how;
+    public OutlineBuilder batchPolicy(BatchPolicy how) {
+        batchPolicy = how;
         return this;
     }
 
@@ -76,7 +76,7 @@ public final class OutlineBuilder {
     }
 
     public Sequence.Outline outline() {
-        return new Sequence.Outline(stages, kept, findings, rollout);
+        return new Sequence.Outline(stages, kept, findings, batchPolicy);
     }
 
     /** Records a problem that the plan does not fix. */
@@ -126,7 +126,7 @@ public final class OutlineBuilder {
                 var passed = passing.isEmpty()
                         ? gates
                         : gates.stream().map(gate -> gate.passing(passing)).toList();
-                stages.addAll(new BatchStages(rollout).of(title, lanes, passed));
+                stages.addAll(new BatchStages(batchPolicy).of(title, lanes, passed));
             }
             return OutlineBuilder.this;
         }

@@ -72,7 +72,7 @@ public final class Planner {
                 .warnings(warnings)
                 .findings(outline.findings())
                 .hash("")
-                .rollout(outline.rollout())
+                .rollout(outline.batchPolicy())
                 .quarantined(blockers.isEmpty() ? quarantine.hosts() : Map.of())
                 .build();
         // Symptoms contain restart counts and container names, which would change the hash before approval.

@@ -1,8 +1,8 @@
 package dev.kubeone.steps.operation;
 
+import dev.kubeone.model.plan.BatchPolicy;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Plan;
-import dev.kubeone.model.plan.Rollout;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.Step;
@@ -19,8 +19,8 @@ public interface Sequence {
     Outline outline(ClusterView view);
 
     /** The non-empty stages, the up-to-date steps, the unfixed findings, and the batch settings for workers. */
-    record Outline(List<Stage> stages, List<Plan.Kept> kept, List<Finding> findings, Rollout rollout) {
-        public static final Outline EMPTY = new Outline(List.of(), List.of(), List.of(), Rollout.NONE);
+    record Outline(List<Stage> stages, List<Plan.Kept> kept, List<Finding> findings, BatchPolicy batchPolicy) {
+        public static final Outline EMPTY = new Outline(List.of(), List.of(), List.of(), BatchPolicy.NONE);
 
         public Outline {
             stages = List.copyOf(stages);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.UpgradePolicy;
-import dev.kubeone.model.plan.Rollout;
+import dev.kubeone.model.plan.BatchPolicy;
 import dev.kubeone.steps.Example;
 import java.util.List;
 import java.util.Map;
@@ -18,18 +18,19 @@ class WorkerGroupsTest {
         var labels = Example.manifest().staticWorkers().hosts().get(0).labels();
         var own = labels.isEmpty() ? Map.<String, String>of() : labels;
 
-        assertThat(WorkerGroups.rollout(with(new UpgradePolicy.Group(own, "2"))).groups())
-                .extracting(Rollout.Group::maxUnavailable)
-                .containsExactly("2");
-        assertThat(WorkerGroups.rollout(with(new UpgradePolicy.Group(Map.of(LABEL, "no-such"), "2")))
+        assertThat(WorkerGroups.batchPolicy(with(new UpgradePolicy.Group(own, "2")))
                         .groups())
-                .extracting(Rollout.Group::maxUnavailable)
+                .extracting(BatchPolicy.Group::maxUnavailable)
+                .containsExactly("2");
+        assertThat(WorkerGroups.batchPolicy(with(new UpgradePolicy.Group(Map.of(LABEL, "no-such"), "2")))
+                        .groups())
+                .extracting(BatchPolicy.Group::maxUnavailable)
                 .containsExactly("25%");
     }
 
     @Test
     void theFailureBudgetIsAShareOfAllWorkers() {
-        assertThat(WorkerGroups.rollout(with()).failureBudget()).isEqualTo(1);
+        assertThat(WorkerGroups.batchPolicy(with()).failureBudget()).isEqualTo(1);
     }
 
     private static KubeOneCluster with(UpgradePolicy.Group... groups) {

@@ -24,9 +24,9 @@ final class FailureBudget {
         if (HookSteps.isHook(step.name()) && why.kind() != FailureKind.HOST_UNREACHABLE) {
             return false;
         }
-        var rollout = run.plan().rollout();
+        var batchPolicy = run.plan().rollout();
         var batch = stage.part().kind() == Part.Kind.BATCH;
         var fits = batch ? stage.part().number() > 1 : why.kind() == FailureKind.HOST_UNREACHABLE;
-        return fits && rollout.has(step.host()) && run.steps().quarantined().size() < rollout.failureBudget();
+        return fits && batchPolicy.has(step.host()) && run.steps().quarantined().size() < batchPolicy.failureBudget();
     }
 }

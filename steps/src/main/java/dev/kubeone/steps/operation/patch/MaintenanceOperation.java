@@ -101,7 +101,7 @@ public abstract class MaintenanceOperation implements Operation, Sequence {
     public Outline outline(ClusterView view) {
         var work = maintenance(view);
         var verb = work.kind().typePrefix();
-        var outline = new OutlineBuilder(view).rollout(WorkerGroups.rollout(view.manifest()));
+        var outline = new OutlineBuilder(view).batchPolicy(WorkerGroups.batchPolicy(view.manifest()));
         work.download(outline);
         if (view.hosts().stream().anyMatch(work::concerns)) {
             outline.stage("Check the manifest's gates")

@@ -84,7 +84,7 @@ final class OnNewHosts {
             }
             stages.add(new Stage(stage.title(), lanes, stage.part()));
         }
-        return new Sequence.Outline(stages, plain.kept(), plain.findings(), plain.rollout());
+        return new Sequence.Outline(stages, plain.kept(), plain.findings(), plain.batchPolicy());
     }
 
     /** Replaces one step by several. The steps that waited for it wait for the last of them. */

@@ -97,7 +97,7 @@ public final class UpgradeSequence implements Sequence {
      */
     public ClusterView move(ClusterView view, OutlineBuilder outline) {
         var path = UpgradePath.of(view);
-        outline.rollout(WorkerGroups.rollout(view.manifest()));
+        outline.batchPolicy(WorkerGroups.batchPolicy(view.manifest()));
         gatesHold(view, outline);
         Maintenance.toPatchIfRequested(view).download(outline);
         settings(view, outline);

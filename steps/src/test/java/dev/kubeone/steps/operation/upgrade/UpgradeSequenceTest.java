@@ -79,7 +79,7 @@ class UpgradeSequenceTest {
     void planContainsManifestLimitsForRebatching() {
         var rollout = new UpgradeSequence()
                 .outline(UpgradeExample.at("1.33.13").wanted())
-                .rollout();
+                .batchPolicy();
 
         assertThat(rollout.failureBudget()).isEqualTo(1);
         assertThat(rollout.groups()).singleElement().satisfies(group -> {

@@ -1,5 +1,0 @@
-/** Loads a manifest and packs the files and secrets that are sent to the worker with it. */
-@NullMarked
-package dev.kubeone.client.manifest;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Colors, prompts and the size of the terminal. */
+@NullMarked
+package dev.kubeone.client.terminal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,83 @@
+package dev.kubeone.client.backup;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.console.UserDirectory;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.FileFault;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.sealing.age.AgeKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file with the operator's private keys, in the format of age-keygen. It never leaves this machine.
+ *
+ * @param named whether the operator chose the path
+ */
+public record BackupKeyFile(Path path, boolean named) {
+
+    private static final int LARGEST = 64 * 1024;
+
+    /** @param flag the value of {@code --key}, or "" */
+    public static BackupKeyFile of(ConsoleContext console, String flag) {
+        var named = flag.isEmpty() ? console.environment("KUBEONE_BACKUP_KEY") : flag;
+        return named.isEmpty()
+                ? new BackupKeyFile(UserDirectory.config(console).resolve("backup.key"), false)
+                : new BackupKeyFile(console.directory().resolve(named), true);
+    }
+
+    /** @throws OperatorException of kind CREDENTIALS if the file is unreadable or has no key */
+    public List<AgeKey> keys() {
+        try (var file = Files.newInputStream(path)) {
+            var keys = AgeKey.parse(new String(file.readNBytes(LARGEST), US_ASCII));
+            if (keys.isEmpty()) {
+                throw unusable("it has no valid line that starts with AGE-SECRET-KEY-1", null);
+            }
+            return keys;
+        } catch (IOException e) {
+            throw unusable(FileFault.why(e), e);
+        }
+    }
+
+    /** Generates the default file if it does not exist, and returns whether it did. A key is never overwritten. */
+    public boolean generateIfMissing() {
+        if (named || Files.exists(path)) {
+            return false;
+        }
+        UserDirectory.made(Objects.requireNonNull(path.getParent(), "the default key file is in a directory"));
+        try {
+            Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(path, AgeKey.generate().file(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            return true;
+        } catch (IOException e) {
+            throw new OperatorException(
+                    new Failure(
+                            FailureKind.USAGE,
+                            "create the backup key",
+                            path.toString(),
+                            FileFault.why(e),
+                            "generate one with age-keygen, and pass its public key with --recipient"),
+                    e);
+        }
+    }
+
+    private OperatorException unusable(String why, @Nullable IOException cause) {
+        return new OperatorException(
+                new Failure(
+                        FailureKind.CREDENTIALS,
+                        "read the backup key",
+                        path.toString(),
+                        why,
+                        "set --key or KUBEONE_BACKUP_KEY to the key file that you kept"),
+                cause);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.kubeone.client.local;
+
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.server.HostKind;
+import dev.kubeone.client.server.PersonalKey;
+import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.server.Server;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+
+/** Manages a per-user Temporal server and worker, which outlive the client and are reused by later commands. */
+public final class LocalMode {
+    private final ConsoleContext console;
+    private final LocalDirectories folders;
+    private final LocalServer server;
+    private final LocalWorker worker;
+
+    private LocalMode(ConsoleContext console, LocalDirectories folders) {
+        this.console = console;
+        this.folders = folders;
+        this.server = new LocalServer(console, folders);
+        this.worker = new LocalWorker(console, folders);
+    }
+
+    public static LocalMode of(ConsoleContext console) {
+        return new LocalMode(console, LocalDirectories.of(console));
+    }
+
+    /** Connects to the local server, starting the server and worker if necessary. */
+    public Server open(Purpose purpose) {
+        folders.make();
+        return LocalLock.with(folders.lock(), () -> {
+            allowThisUser();
+            var connection = server.open(purpose);
+            worker.ensure(connection, purpose);
+            tend(connection);
+            return connection.inLocalMode(beforePrinting -> restartDeadWorker(connection, beforePrinting));
+        });
+    }
+
+    private void restartDeadWorker(Server connection, Runnable beforePrinting) {
+        LocalLock.with(folders.lock(), () -> {
+            // Without a server, the worker was stopped on purpose.
+            if (server.running().isPresent()) {
+                worker.restartIfDead(connection, beforePrinting);
+            }
+            return null;
+        });
+    }
+
+    // Append to the file, because the user may have added other signers.
+    private void allowThisUser() {
+        var line = PersonalKey.of(console, folders.state()).publicLine();
+        try {
+            var file = folders.allowedSigners();
+            if (!Files.exists(file) || !Files.readString(file).contains(line)) {
+                Files.writeString(
+                        file, console.who() + " " + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            }
+        } catch (IOException cause) {
+            throw new UncheckedIOException("could not write " + folders.allowedSigners(), cause);
+        }
+    }
+
+    /** Enforces the retention policy at most once a day. */
+    private void tend(Server connection) {
+        var mark = folders.tended();
+        var now = console.clock().instant();
+        try {
+            if (!connection.complete()
+                    || (Files.exists(mark)
+                            && Files.getLastModifiedTime(mark).toInstant().isAfter(now.minus(Duration.ofDays(1))))) {
+                return;
+            }
+            Retention.USUAL.keepAll(connection.client());
+            Retention.USUAL.prune(connection.client(), now);
+            Files.writeString(mark, now + "\n");
+        } catch (StatusRuntimeException refused) {
+            console.err()
+                    .println("warning: could not configure retention on the local server ("
+                            + refused.getStatus().getDescription() + "); the next command will retry");
+        } catch (IOException cause) {
+            throw new UncheckedIOException("could not write " + mark, cause);
+        }
+    }
+
+    /** Stops the worker, then the server. Steps running on hosts continue, and the next worker reattaches to them. */
+    public void stop() {
+        folders.make();
+        LocalLock.with(folders.lock(), () -> {
+            worker.stop();
+            server.stop();
+            return null;
+        });
+    }
+
+    /** Reports which processes are running, without starting any. */
+    public LocalStatus status() {
+        return new LocalStatus(
+                folders.state().toString(),
+                server.running().map(LocalStatus.Part::of).orElse(LocalStatus.Part.NONE),
+                part(HostKind.REAL),
+                part(HostKind.SIMULATED));
+    }
+
+    private LocalStatus.Part part(HostKind kind) {
+        return worker.running(kind).map(LocalStatus.Part::of).orElse(LocalStatus.Part.NONE);
+    }
+
+    /**
+     * Returns the last lines of the "server" log, or of the "worker" log for the host kind selected by the environment.
+     */
+    public List<String> log(String name, int lines) {
+        return LogTail.last(file(name), lines);
+    }
+
+    public String logFile(String name) {
+        return file(name).toString();
+    }
+
+    private Path file(String name) {
+        return folders.log(name.equals(LocalWorker.NAME) ? LocalWorker.name(HostKind.of(console)) : name);
+    }
+}

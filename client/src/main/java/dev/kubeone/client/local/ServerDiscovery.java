@@ -1,0 +1,24 @@
+package dev.kubeone.client.local;
+
+import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.server.NamedServer;
+import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.client.server.ServerAccess;
+import dev.kubeone.client.server.ServerFlags;
+
+/** Connects to the configured Temporal server, or uses local mode if none is configured. */
+public final class ServerDiscovery implements ServerAccess {
+    private final ConsoleContext console;
+
+    public ServerDiscovery(ConsoleContext console) {
+        this.console = console;
+    }
+
+    @Override
+    public Server open(ServerFlags flags, Purpose purpose) {
+        return new NamedServer(console)
+                .open(flags)
+                .orElseGet(() -> LocalMode.of(console).open(purpose));
+    }
+}

@@ -1,0 +1,60 @@
+package dev.kubeone.client.local;
+
+import dev.kubeone.client.console.ConsoleContext;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Locates the {@code temporal} binary, downloading or building it on first use. */
+final class TemporalProgram {
+    private final ConsoleContext console;
+    private final LocalDirectories folders;
+
+    TemporalProgram(ConsoleContext console, LocalDirectories folders) {
+        this.console = console;
+        this.folders = folders;
+    }
+
+    /** Returns the binary, or prints the reason and returns empty if it cannot be obtained. */
+    Optional<Path> get() {
+        return cached().filter(this::current)
+                .or(() -> onPath("temporal"))
+                .or(this::bring)
+                .or(this::cached);
+    }
+
+    private Optional<Path> cached() {
+        return Optional.of(folders.program()).filter(Files::isExecutable);
+    }
+
+    /** Returns whether the binary contains the required server version. An older client may have cached another. */
+    private boolean current(Path program) {
+        try {
+            var process = new ProcessBuilder(program.toString(), "--version")
+                    .redirectErrorStream(true)
+                    .start();
+            var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return output.contains("Server " + TemporalVersion.of(TemporalVersion.SERVER) + ",");
+        } catch (IOException cause) {
+            console.err().println("Could not run " + program + ": " + cause.getMessage());
+            return false;
+        }
+    }
+
+    private Optional<Path> onPath(String program) {
+        return SearchPath.find(console.environment("PATH"), program);
+    }
+
+    private Optional<Path> bring() {
+        var err = console.err();
+        if (!console.environment("KUBEONE_OFFLINE").isEmpty()) {
+            err.println("Skipping the Temporal server download because KUBEONE_OFFLINE is set.");
+            return Optional.empty();
+        }
+        return new TemporalDownload(console, folders.program())
+                .fetch()
+                .or(() -> onPath("go").flatMap(go -> new TemporalBuild(console, folders.program(), go).build()));
+    }
+}

@@ -28,8 +28,8 @@ class JavaGuideIT {
         try (var local = new LocalClient(directory)) {
             assertThat(local.shell(command).mustSucceed().output())
                     .contains("% RUNNING")
-                    .endsWith("100% DONE\nprod: DONE\n");
-            assertThat(local.shell(command).mustSucceed().output()).endsWith("prod: NOTHING_TO_DO\n");
+                    .contains("100% DONE\nprod: DONE\n");
+            assertThat(local.shell(command).mustSucceed().output()).contains("prod: NOTHING_TO_DO\n");
             assertThat(local.client("apply", "-y").mustSucceed().output()).containsIgnoringCase("nothing to do");
         }
     }

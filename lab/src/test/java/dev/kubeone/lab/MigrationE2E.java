@@ -15,13 +15,14 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("it measures availability")
 @Tag(Tier.RELEASE)
 class MigrationE2E {
+    private static final boolean FROM_0_3 = Boolean.getBoolean("kubeone.from03");
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
     private static final String FLAGS =
             "controlPlaneComponents: {apiServer: {flags: {authentication-config: " + FILE + "}}}\n";
 
     @Test
     void applyMigratesItWithoutAFailedRequestAndARecoveryKeepsTheFile() {
-        var released = Checkout.released("c6061f34");
+        var released = Checkout.released(FROM_0_3 ? "c6061f34" : "411cd5c2");
         try (var lab = new LabCluster(new LabHosts(3, 0), Map.of(), released)) {
             var hosts = lab.hosts();
             var cluster = new ChangingCluster(lab, "older", hosts.manifest("older"), FLAGS);
@@ -44,9 +45,12 @@ class MigrationE2E {
         var hosts = lab.hosts();
         var drift = lab.client("drift", "-m", cluster.manifest().toString());
         assertThat(drift.code()).as(drift.output()).isEqualTo(25);
-        assertThat(drift.output())
-                .containsPattern("initial-cluster-state: .* → existing")
-                .contains("etcd-servers");
+        assertThat(drift.output()).contains("watchdog");
+        if (FROM_0_3) {
+            assertThat(drift.output())
+                    .containsPattern("initial-cluster-state: .* → existing")
+                    .contains("etcd-servers");
+        }
         try (var probe = new ApiProbe(hosts, 10)) {
             cluster.repair("migrated");
             System.out.println("migration: " + probe.summary());

@@ -7,22 +7,25 @@ import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Continues with a cluster that the last release installed, and whose API servers need a file of the user. */
+/** Continues with a cluster that an earlier release installed, and whose API servers need a file of the user. */
 @OnLabHosts.HighlyAvailable
 @Isolated("it measures availability")
 @Tag(Tier.RELEASE)
 class MigrationE2E {
-    private static final boolean FROM_0_3 = Boolean.getBoolean("kubeone.from03");
+    private static final String RELEASE_0_3 = "c6061f34";
+    private static final String RELEASE_0_4 = "411cd5c2";
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
     private static final String FLAGS =
             "controlPlaneComponents: {apiServer: {flags: {authentication-config: " + FILE + "}}}\n";
 
-    @Test
-    void applyMigratesItWithoutAFailedRequestAndARecoveryKeepsTheFile() {
-        var released = Checkout.released(FROM_0_3 ? "c6061f34" : "411cd5c2");
+    @ParameterizedTest
+    @ValueSource(strings = {RELEASE_0_4, RELEASE_0_3})
+    void applyMigratesItWithoutAFailedRequestAndARecoveryKeepsTheFile(String commit) {
+        var released = Checkout.released(commit);
         try (var lab = new LabCluster(new LabHosts(3, 0), Map.of(), released)) {
             var hosts = lab.hosts();
             var cluster = new ChangingCluster(lab, "older", hosts.manifest("older"), FLAGS);
@@ -36,17 +39,17 @@ class MigrationE2E {
             cluster.writeData();
 
             lab.upgradeProduct();
-            migrate(lab, cluster);
+            migrate(lab, cluster, commit);
             recover(lab, cluster);
         }
     }
 
-    private static void migrate(LabCluster lab, ChangingCluster cluster) {
+    private static void migrate(LabCluster lab, ChangingCluster cluster, String commit) {
         var hosts = lab.hosts();
         var drift = lab.client("drift", "-m", cluster.manifest().toString());
         assertThat(drift.code()).as(drift.output()).isEqualTo(25);
         assertThat(drift.output()).contains("watchdog");
-        if (FROM_0_3) {
+        if (commit.equals(RELEASE_0_3)) {
             assertThat(drift.output())
                     .containsPattern("initial-cluster-state: .* → existing")
                     .contains("etcd-servers");

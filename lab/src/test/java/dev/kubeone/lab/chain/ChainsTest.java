@@ -7,6 +7,8 @@ import dev.kubeone.lab.Checkout;
 import dev.kubeone.steps.render.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Keeps the nightly tier small, and on the releases that users run. */
 class ChainsTest {
     private static final int MOST_INSTALLS = 6;
+    private static final String TESTS = "src/test/java";
     private static final List<Chain> CHAINS = List.of(
             new EverydayChainE2E(),
             new UpgradesChainE2E(),
@@ -84,6 +87,20 @@ class ChainsTest {
     }
 
     @Test
+    void theResultsListEveryReleaseClass() throws IOException {
+        var rows = Pattern.compile("(?m)^\\| `\\.ci/run release (\\w+)`")
+                .matcher(Checkout.read("docs/reference/tested.md"));
+        var tagged = new ArrayList<String>();
+        try (var modules = Files.newDirectoryStream(Checkout.ROOT, module -> Files.exists(module.resolve(TESTS)))) {
+            for (var module : modules) {
+                tagged.addAll(classes(module, source -> source.contains("(Tier.RELEASE)")));
+            }
+        }
+
+        assertThat(rows.results().map(row -> row.group(1))).isNotEmpty().containsExactlyInAnyOrderElementsOf(tagged);
+    }
+
+    @Test
     void aRerunSelectsOneScenarioOrTheRest() {
         var all = new RecoveryChainE2E().scenarios();
 
@@ -95,7 +112,11 @@ class ChainsTest {
     }
 
     private static List<String> classes(Predicate<String> source) throws IOException {
-        try (var files = Files.walk(Checkout.ROOT.resolve("lab/src/test/java"))) {
+        return classes(Checkout.ROOT.resolve("lab"), source);
+    }
+
+    private static List<String> classes(Path module, Predicate<String> source) throws IOException {
+        try (var files = Files.walk(module.resolve(TESTS))) {
             return files.filter(file -> Files.isRegularFile(file)
                             && !file.endsWith("ChainsTest.java")
                             && source.test(Checkout.read(file.toString())))

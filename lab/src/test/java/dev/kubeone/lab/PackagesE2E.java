@@ -1,5 +1,6 @@
 package dev.kubeone.lab;
 
+import static dev.kubeone.lab.ChangingCluster.KUBECTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.testing.Tier;
@@ -15,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Builds the release from a clone of the last commit. A lab host without Java then uses each package to install a cluster
- * on another host.
+ * Builds the release from a clone of the last commit. A lab host without Java then uses each package to install and upgrade
+ * a cluster on another host.
  */
 @OnLabHosts
 @Tag(Tier.RELEASE)
@@ -79,12 +80,12 @@ class PackagesE2E {
     }
 
     @Test
-    void theDebianPackageInstallsAClusterAndKeepsItsStateWhenItIsReinstalledAndRemoved() {
+    void theDebianPackageInstallsAndUpgradesAClusterAndKeepsItsStateWhenItIsReinstalledAndRemoved() {
         try (var hosts = new LabHosts(1, 1)) {
             var operator = prepare(hosts, "/etc/kubeone/id_ed25519");
             hosts.onHost(operator, START_SERVICE);
 
-            assertInstalls(hosts, "TEMPORAL_ADDRESS=127.0.0.1:7233 kubeone-client");
+            assertInstallsAndUpgrades(hosts, "TEMPORAL_ADDRESS=127.0.0.1:7233 kubeone-client");
 
             var before = hosts.onHost(operator, WORKER);
             hosts.onHost(operator, "dpkg -i /srv/release/*.deb && systemctl is-active kubeone-worker");
@@ -98,12 +99,12 @@ class PackagesE2E {
     }
 
     @Test
-    void theBundledArchiveInstallsAClusterInLocalMode() {
+    void theBundledArchiveInstallsAndUpgradesAClusterInLocalMode() {
         try (var hosts = new LabHosts(1, 1)) {
             var operator = prepare(hosts, "/srv/key");
             hosts.onHost(operator, "tar -C /opt -xzf /srv/release/kubeone-*-linux-*.tar.gz");
 
-            assertInstalls(hosts, "/opt/kubeone-*/bin/kubeone-client");
+            assertInstallsAndUpgrades(hosts, "/opt/kubeone-*/bin/kubeone-client");
         }
     }
 
@@ -128,14 +129,18 @@ class PackagesE2E {
         return operator;
     }
 
-    private static void assertInstalls(LabHosts hosts, String client) {
-        hosts.onHost(hosts.worker(1), client + " apply -y -m /srv/kubeone.yaml");
+    private static void assertInstallsAndUpgrades(LabHosts hosts, String client) {
+        for (var version : List.of("1.33.4", "1.34.3")) {
+            hosts.onHost(hosts.worker(1), "sed -i 's/kubernetes: .*/kubernetes: " + version + "/' /srv/kubeone.yaml");
 
-        assertThat(hosts.onHost(
-                        hosts.controlPlane(1),
-                        "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes --no-headers"))
-                .hasLineCount(1)
-                .contains(" Ready ");
+            hosts.onHost(hosts.worker(1), client + " apply -y -m /srv/kubeone.yaml");
+
+            assertThat(hosts.onHost(hosts.controlPlane(1), KUBECTL + "get nodes --no-headers"))
+                    .hasLineCount(1)
+                    .contains(" Ready ", " v" + version);
+            assertThat(hosts.onHost(hosts.controlPlane(1), KUBECTL + "version"))
+                    .contains("Server Version: v" + version);
+        }
     }
 
     private static String shell(String script, String... arguments) {

@@ -18,7 +18,7 @@ conformance_binaries() { # <version>
       go build -mod=mod -trimpath -ldflags '-s -w' -o "$out/" "$package"
     done
     cd "$(go list -mod=mod -m -f '{{.Dir}}' k8s.io/kubernetes)/test/images"
-    install -m 644 agnhost/porter/localhost.{crt,key} nautilus/html/* "$out/"
+    install -m 644 agnhost/porter/localhost.{crt,key} nautilus/html/* ../conformance/testdata/conformance.yaml "$out/"
   ) >>"$mirror/log/go-conformance-$1.log" 2>&1
   ln -sf "../../release/$1/bin/linux/amd64/kubectl" "$out/"
   touch "$out/ready"

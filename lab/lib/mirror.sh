@@ -8,7 +8,7 @@
 #          mirror.sh cloud               add the parts for the emulated AWS and Hetzner Cloud
 #          mirror.sh systems [VERSION…]  add packages for operating systems other than Debian 12
 #          mirror.sh cluster-api         add the Cluster API controllers
-#          mirror.sh conformance         add the conformance suite of the newest default version, and its images
+#          mirror.sh conformance         add the README's version, its conformance suite and the suite's images
 #          mirror.sh servers VERSION…    add only the API server binaries of these versions
 # Inputs:  see settings.sh; LAB_JOBS: parallel compilations (default: all cores);
 #          LAB_BUILD=1: build from source even if a download is available
@@ -130,12 +130,13 @@ controllers() {
 }
 
 conformance() {
-  local version=${versions[-1]}
+  versions=("$readme_version")
+  build
+  local version=$readme_version
   use_go
   part "conformance suite $version" conformance_binaries "$version"
   part "base image of the conformance tests" conformance_base
   part "images of the conformance tests" conformance_images "$version"
-  ln -sfn "conformance-$version" "$mirror/build/conformance"
 }
 
 servers() {

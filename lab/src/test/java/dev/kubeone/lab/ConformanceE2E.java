@@ -3,8 +3,11 @@ package dev.kubeone.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kubeone.lab.chain.Chain;
+import dev.kubeone.steps.render.Yaml;
 import dev.kubeone.testing.Tier;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,11 +25,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("the suite needs both cores")
 @Tag(Tier.RELEASE)
 class ConformanceE2E {
-    private static final Path SUITE =
-            Path.of(System.getenv().getOrDefault("LAB_CACHE", "/var/cache/kubeone-lab"), "build/conformance");
-
-    /** The length of the suite's own list, test/conformance/testdata/conformance.yaml. */
-    private static final int TESTS = 424;
+    private static final Path SUITE = Path.of(
+            System.getenv().getOrDefault("LAB_CACHE", "/var/cache/kubeone-lab"), "build/conformance-v" + Chain.CURRENT);
 
     @Test
     @Timeout(value = 140, unit = TimeUnit.MINUTES)
@@ -35,7 +35,8 @@ class ConformanceE2E {
                 .as("the suite; to build it, run: lab/lab mirror-conformance")
                 .exists();
         try (var cluster = new LabCluster(1, 2, Map.of())) {
-            cluster.install(cluster.manifest("conformance")).mustSucceed();
+            var manifest = cluster.hosts().lab(Map.of("LAB_KUBERNETES", Chain.CURRENT), "manifest", "conformance");
+            cluster.install(cluster.write("conformance", manifest)).mustSucceed();
             var directory = cluster.folder();
             cluster.client(
                             "kubeconfig",
@@ -48,7 +49,10 @@ class ConformanceE2E {
             results.putAll(run(directory, "parallel", "Conformance && !Serial", 10));
             results.putAll(run(directory, "serial", "Conformance && Serial", 1));
 
-            assertThat(results.size()).as("tests that ran").isEqualTo(TESTS);
+            var listed = Yaml.read(Files.readString(SUITE.resolve("conformance.yaml")))
+                    .size();
+            System.out.println(results.size() + " of " + listed + " conformance tests ran");
+            assertThat(results.size()).as("tests that ran").isPositive().isEqualTo(listed);
             results.values().removeIf("passed"::equals);
             assertThat(results)
                     .as("failed tests; the reports are in " + directory)

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Runs scenarios in order on one cluster, and checks the invariants after each. See docs/contributing/testing.md. */
 @Tag(Tier.CHAIN)
 @Isolated("it measures availability")
-abstract class Chain {
+public abstract class Chain {
     /** The releases of the chains, which lab/lib/settings.sh lists for the mirror. */
-    static final String CURRENT = "1.36.3";
+    public static final String CURRENT = "1.36.3";
 
     static final String NEWEST = "1.37.2";
 

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Purpose: build Kubernetes' end-to-end suite from its Go module, and the images that its conformance tests use.
-#          The images have the suite's own test binaries on Debian. BusyBox stands in for httpd and nginx.
+#          The images have the suite's own test binaries on Debian. BusyBox stands in for nginx.
 # Inputs:  variables of mirror.sh, which sources this file
 # Effect:  defines functions. Each skips what the mirror already has.
 # shellcheck disable=SC2154 # assigned in mirror.sh
@@ -55,7 +55,8 @@ conformance_images() { # <version>
     elif grep -q " AS $name\$" "$lab/mirror/conformance.Dockerfile"; then
       cp "$lab/mirror/conformance.Dockerfile" "$out/Dockerfile"
       printf '%s\n' e2e.test ginkgo kubectl >"$out/.dockerignore"
-      docker build -q --target "$name" --build-arg "TAG=${reference##*:}" -t "$reference" "$out" >>"$mirror/log/docker-build.log" 2>&1
+      # Tests update pods from one tag to another, so the tags must be different images.
+      docker build -q --target "$name" --label "tag=${reference##*:}" -t "$reference" "$out" >>"$mirror/log/docker-build.log" 2>&1
       save_image "$reference"
     fi
   done

@@ -1,5 +1,5 @@
 # Images for the Kubernetes conformance tests, built by lib/mirror-conformance.sh. A stage has the name of the image that it replaces.
-FROM lab/conformance:1 AS jessie-dnsutils
+FROM lab/conformance:1 AS glibc-dns-testing
 
 # Debian's BusyBox shell drops environment variables with a dash in their name, which tests read with `sh -c env`, so sh on PATH is
 # bash. /bin/sh remains BusyBox, whose error messages another test compares.
@@ -32,11 +32,7 @@ FROM agnhost AS nautilus
 COPY data.json nautilus.jpg /
 CMD ["test-webserver"]
 
-# Tests update pods from one tag to another, so the tags must be different images.
-FROM lab/conformance:1 AS httpd
-ARG TAG
-WORKDIR /usr/local/apache2/htdocs
-RUN echo "It works! $TAG" >index.html
+FROM lab/conformance:1 AS nginx
+WORKDIR /usr/share/nginx/html
+RUN echo "It works!" >index.html
 CMD ["sh", "-c", "trap exit TERM; httpd -f & wait"]
-
-FROM httpd AS nginx

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Builds the release from a clone of the last commit. A lab host without Java then uses each package to install and upgrade
- * a cluster on another host.
+ * Builds the release from a clone of the last commit. A lab host without Java then uses the Debian package and the bundled
+ * archive to install and upgrade a cluster on another host.
  */
 @OnLabHosts
 @Tag(Tier.RELEASE)

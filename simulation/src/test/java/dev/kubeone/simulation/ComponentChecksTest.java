@@ -25,14 +25,17 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepTime;
+import dev.kubeone.steps.workloads.AwaitSystemWorkloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +106,29 @@ class ComponentChecksTest {
         assertThatThrownBy(() -> run(gate, new SkippedTime()))
                 .hasMessageContaining("canal does not enforce NetworkPolicies on w-1");
         assertThat(ClusterRecord.read(world.folder(), "demo").probes()).isEmpty();
+    }
+
+    @Test
+    void aSystemWorkloadThatDoesNotReturnAfterAnOutageIsAwaitedAndThenAWarning() {
+        var gate = Need.of(new AwaitSystemWorkloads(), "after an outage")
+                .inputs(new AwaitSystemWorkloads.Inputs(20))
+                .planned()
+                .orElseThrow();
+        var time = new SkippedTime();
+        var began = time.now();
+        assertThat(run(gate, time).warnings()).isEmpty();
+        assertThat(time.now()).isEqualTo(began);
+
+        var neverStarted = Map.of("kube-system/metrics-server", Long.MAX_VALUE, "shop/web", Long.MAX_VALUE);
+        ClusterRecord.change(
+                world.folder(),
+                "demo",
+                record -> record.withObjects(record.objects(), neverStarted, record.podNetworkSinceMs()));
+
+        assertThat(run(gate, time).warnings())
+                .containsExactly(
+                        "Deployment kube-system/metrics-server is unavailable: 0 of 1 replicas of metrics-server are available");
+        assertThat(time.now()).isAfterOrEqualTo(began.plusSeconds(20));
     }
 
     private PlannedStep afterChangingCanal(String id) {

@@ -81,7 +81,11 @@ class AdoptionPlanTest {
         assertThat(renewal.blockers()).isEmpty();
         assertThat(renewal.steps().map(PlannedStep::name).distinct())
                 .containsExactly(
-                        "SaveControlPlane", "RenewExpiredCertificates", "CheckControlPlane", "RecordCompletion");
+                        "SaveControlPlane",
+                        "RenewExpiredCertificates",
+                        "CheckControlPlane",
+                        "AwaitSystemWorkloads",
+                        "RecordCompletion");
         assertThat(step(renewal, "cp-3/SaveControlPlane").inputs()).containsEntry("DATABASE", "true");
     }
 

@@ -58,6 +58,18 @@ class CertificatesTest {
                 .noneMatch(step -> step.startsWith("RenewCertificates"));
     }
 
+    @Test
+    void onlyAPlanThatEndsAnOutageOfTheApiWaitsForTheSystemWorkloads() {
+        assertThat(steps(cluster().certificatesHold(-5).withoutApi()))
+                .extracting(PlannedStep::name)
+                .endsWith("AwaitSystemWorkloads");
+        assertThat(steps(cluster().certificatesHold(29 * DAY)))
+                .extracting(PlannedStep::name)
+                .contains("CheckControlPlane")
+                .doesNotContain("AwaitSystemWorkloads");
+        assertThat(steps(cluster().withoutApi())).isEmpty();
+    }
+
     /** Clients that trust the cluster CA reject this API server, so renewal must work without the API. */
     @Test
     void renewsCertificateOfOtherCaWithoutApi() {

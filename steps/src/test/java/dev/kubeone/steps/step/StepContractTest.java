@@ -36,6 +36,7 @@ class StepContractTest {
                         "ApplyHelmRelease",
                         "ApplyMachineDeployment",
                         "ApproveServingCertificate",
+                        "AwaitSystemWorkloads",
                         "CheckBoot",
                         "CheckCloudNodes",
                         "CheckComponents",

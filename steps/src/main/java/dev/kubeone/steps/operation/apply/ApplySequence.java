@@ -11,6 +11,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.repair.MixedEtcd;
 import dev.kubeone.steps.repair.Repair;
+import dev.kubeone.steps.sequence.AfterOutage;
 import dev.kubeone.steps.sequence.ClusterFindings;
 import dev.kubeone.steps.sequence.EndpointChange;
 import dev.kubeone.steps.sequence.LeavingHosts;
@@ -47,6 +48,7 @@ public final class ApplySequence implements Sequence {
                         upgrade.steps(),
                         LeavingHosts.steps(),
                         Repair.steps(),
+                        AfterOutage.steps(),
                         endpoint.steps())
                 .flatMap(steps -> steps);
     }
@@ -132,6 +134,7 @@ public final class ApplySequence implements Sequence {
                 install.checkJoined(outline, joined);
             }
             install.checkDeployed(configured, outline, joined);
+            AfterOutage.outline(view, outline);
         }
 
         void removeHosts() {

@@ -23,6 +23,7 @@ import dev.kubeone.steps.pki.RenewKubeletCertificate;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
+import dev.kubeone.steps.sequence.AfterOutage;
 import dev.kubeone.steps.sequence.LeavingHosts;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Step;
@@ -101,7 +102,7 @@ public final class RenewOperation implements Operation, Sequence {
 
     @Override
     public Stream<Step<?>> steps() {
-        return own.stream();
+        return Stream.concat(own.stream(), AfterOutage.steps());
     }
 
     @Override
@@ -133,7 +134,8 @@ public final class RenewOperation implements Operation, Sequence {
             var selfSigned = AdoptionCheck.ADOPTION.of(host).selfSignedKubelet();
             kubelets.eachHost(List.of(host), selfSigned ? List.of(client) : List.<HostStep<?>>of(client, serving));
         }
-        return kubelets.end().outline();
+        AfterOutage.outline(view, kubelets.end());
+        return outline.outline();
     }
 
     private void backUp(ClusterView view, OutlineBuilder outline) {

@@ -67,7 +67,9 @@ class CertificatesTest {
                 .extracting(PlannedStep::name)
                 .contains("CheckControlPlane")
                 .doesNotContain("AwaitSystemWorkloads");
-        assertThat(steps(cluster().withoutApi())).isEmpty();
+        var onlyReported = cluster().certificatesHold(-5).withoutApi().wanted();
+        assertThat(new ReconcileOperation().sequence().outline(onlyReported).stages())
+                .isEmpty();
     }
 
     /** Clients that trust the cluster CA reject this API server, so renewal must work without the API. */

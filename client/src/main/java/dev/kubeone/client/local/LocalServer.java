@@ -89,8 +89,8 @@ final class LocalServer {
         var before = ProcessRecord.any(folders.record(NAME));
         var wanted = before.map(ProcessRecord::port).orElse(USUAL_PORT);
         var port = Ports.free(wanted);
-        var uiPort = Ports.free(
-                before.map(ProcessRecord::uiPort).filter(known -> known > 0).orElse(USUAL_UI_PORT));
+        var uiPort = Ports.freeExcept(
+                before.map(ProcessRecord::uiPort).filter(known -> known > 0).orElse(USUAL_UI_PORT), port);
         var record = program.map(path -> startReal(path, wanted, port, uiPort)).orElseGet(() -> startTest(port));
         record.write(folders.record(NAME));
         if (!BackgroundProcess.detaches()) {

@@ -15,6 +15,15 @@ final class Ports {
         return isFree(wanted) ? wanted : any();
     }
 
+    /** Returns a port like {@link #free}, but never {@code reserved}, which the caller has chosen and not bound yet. */
+    static int freeExcept(int wanted, int reserved) {
+        var port = free(wanted);
+        while (port == reserved) {
+            port = any();
+        }
+        return port;
+    }
+
     private static boolean isFree(int port) {
         if (port == 0) {
             return false;

@@ -141,6 +141,13 @@ final class LocalPartsTest {
     }
 
     @Test
+    void aReservedPortIsReplacedAlthoughItIsFree() {
+        var reserved = Ports.free(0);
+
+        assertThat(Ports.freeExcept(reserved, reserved)).isNotEqualTo(reserved).isPositive();
+    }
+
+    @Test
     void theEndOfALogIsRead() throws IOException {
         Files.writeString(folder.resolve("log"), "one\ntwo\n\nthree\n");
 

@@ -74,4 +74,4 @@ if runs SystemsChainE2E ChangingRepositoryE2E HostUpdatesE2E; then lab/lib/host-
 KUBEONE_TEMPORAL=$(lab/lib/temporal.sh)
 # If this is not the pinned version, each test would otherwise try to replace it.
 export KUBEONE_LAB=1 KUBEONE_TEMPORAL PATH=$PATH:${KUBEONE_TEMPORAL%/*}
-if runs ProductionIT ComposeIT SecuredServerIT; then lab/lib/temporal.sh server || note "the Temporal server for PostgreSQL could not be built"; fi
+if runs ProductionIT ComposeIT PackagesE2E SecuredServerIT; then lab/lib/temporal.sh server || note "the Temporal server for PostgreSQL could not be built"; fi

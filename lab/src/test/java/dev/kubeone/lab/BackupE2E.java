@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kubeone.testing.DevServer;
 import dev.kubeone.testing.Tier;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -36,7 +37,7 @@ class BackupE2E {
     private static final String PLANTED = "planted-in-a-config-map";
     private static final long MIB = 1024 * 1024;
 
-    private final int metricsPort = SimulatedSite.freePort();
+    private final int metricsPort = DevServer.freePort();
     private LabCluster cluster;
     private String manifest;
 

@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.DevServer;
 import dev.kubeone.testing.NeedsLab;
 import dev.kubeone.testing.Tier;
 import java.io.IOException;
@@ -68,7 +69,7 @@ class ComposeIT {
             """;
 
     private final String project = "compose-it-" + UUID.randomUUID().toString().substring(0, 8);
-    private final String server = "127.0.0.1:" + SimulatedSite.freePort();
+    private final String server = "127.0.0.1:" + DevServer.freePort();
 
     @TempDir
     private Path folder;

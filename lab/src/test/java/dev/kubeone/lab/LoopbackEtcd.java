@@ -17,11 +17,10 @@ import dev.kubeone.steps.etcd.space.EtcdGateway;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.observe.HostFactsParser;
 import dev.kubeone.steps.observe.HostObserver;
+import dev.kubeone.testing.DevServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -78,8 +77,8 @@ final class LoopbackEtcd implements Hosts {
         this.binary = binary;
         this.folder = folder;
         for (var name : NAMES) {
-            clientPorts.put(name, freePort());
-            peerPorts.put(name, freePort());
+            clientPorts.put(name, DevServer.freePort());
+            peerPorts.put(name, DevServer.freePort());
             var root = folder.resolve(name);
             Files.createDirectories(root.resolve("manifests"));
             Files.writeString(
@@ -291,12 +290,6 @@ final class LoopbackEtcd implements Hosts {
                     }
                     return run(address.name(), (Command) arguments[0]);
                 });
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.DevServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +33,7 @@ class NamedConfigurationIT {
                 "TEMPORAL_CONFIG_FILE",
                 missing(),
                 "TEMPORAL_ADDRESS",
-                "127.0.0.1:" + SimulatedSite.freePort(),
+                "127.0.0.1:" + DevServer.freePort(),
                 "KUBEONE_TRUST",
                 "server",
                 "KUBEONE_STATE",

@@ -6,6 +6,7 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.sealing.SigningKey;
+import dev.kubeone.testing.DevServer;
 import dev.kubeone.workflows.connection.RpcDeadlines;
 import dev.kubeone.workflows.connection.ServerProfile;
 import dev.kubeone.workflows.connection.TemporalConnection;
@@ -17,8 +18,6 @@ import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +56,7 @@ final class SimulatedSite implements AutoCloseable {
 
     SimulatedSite(Path folder) {
         this.folder = folder;
-        var port = String.valueOf(freePort());
+        var port = String.valueOf(DevServer.freePort());
         this.address = "127.0.0.1:" + port;
         this.server = Program.start(
                 Map.of(),
@@ -75,14 +74,6 @@ final class SimulatedSite implements AutoCloseable {
         allow(OWNER, "*");
         addAddon("first");
         setVersion("1.33.13");
-    }
-
-    static int freePort() {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     static ConditionFactory patiently(String what) {

@@ -9,11 +9,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Assumptions;
 
 /** A real Temporal server on a free loopback port, with a database that persists across restarts. */
 public final class DevServer implements TestServer {
+    private static final Set<Integer> PICKED = ConcurrentHashMap.newKeySet();
+
     private final Path program;
     private final Path folder;
     private final int port;
@@ -101,11 +105,15 @@ public final class DevServer implements TestServer {
 
     /**
      * Picks a port below the ephemeral range. Otherwise, while the server is down, a reconnecting client could be
-     * assigned the server's port, connect to itself and prevent the server from binding.
+     * assigned the server's port, connect to itself and prevent the server from binding. No port is picked twice,
+     * because callers pick several before they bind any.
      */
     public static int freePort() {
         while (true) {
             var port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
+            if (!PICKED.add(port)) {
+                continue;
+            }
             try (var socket = new ServerSocket(port)) {
                 return socket.getLocalPort();
             } catch (BindException e) {

@@ -2,9 +2,8 @@ package dev.kubeone.client.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.DevServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +17,7 @@ record LoopbackSshd(Path directory, int port, Process process) implements AutoCl
         if (System.getProperty("user.name").equals("root")) {
             Files.createDirectories(Path.of("/run/sshd")); // normally created by the service manager
         }
-        var port = freePort();
+        var port = DevServer.freePort();
         var config = Files.writeString(directory.resolve("sshd_config"), """
                 ListenAddress 127.0.0.1:%1$d
                 HostKey %2$s/host_key
@@ -47,12 +46,6 @@ record LoopbackSshd(Path directory, int port, Process process) implements AutoCl
                         "ssh-keygen", "-q", "-t", "ed25519", "-a", "1", "-N", passphrase, "-f", file.toString())
                 .start();
         assertThat(process.waitFor()).isZero();
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     String hostKey() throws IOException {

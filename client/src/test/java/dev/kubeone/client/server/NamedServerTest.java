@@ -10,6 +10,7 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepHeartbeat;
+import dev.kubeone.testing.DevServer;
 import dev.kubeone.workflows.connection.ServerProfile;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.testserver.TestServer;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.StringReader;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -40,7 +40,7 @@ final class NamedServerTest {
 
     @Test
     void aClientReadsRecordsOfANewerWorker() throws IOException {
-        var port = freePort();
+        var port = DevServer.freePort();
         try (var running = TestServer.createPortBoundServer(port);
                 var server = named(Map.of()).open(flags("127.0.0.1:" + port)).orElseThrow()) {
             assertThat(running).isNotNull();
@@ -145,11 +145,5 @@ final class NamedServerTest {
                 .putMetadata("encoding", ByteString.copyFromUtf8("json/plain"))
                 .setData(ByteString.copyFromUtf8(text))
                 .build();
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 }

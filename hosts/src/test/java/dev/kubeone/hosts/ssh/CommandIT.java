@@ -8,6 +8,7 @@ import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.HostException.Kind;
+import dev.kubeone.testing.DevServer;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
@@ -208,7 +209,7 @@ class CommandIT extends SshTestBase {
         var dead = new HostAddress(
                 "cp-9",
                 "127.0.0.1",
-                SshServer.freePort(),
+                DevServer.freePort(),
                 "op",
                 server.file("user_key").toString(),
                 "",

@@ -3,9 +3,9 @@ package dev.kubeone.hosts.ssh;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kubeone.hosts.HostAddress;
+import dev.kubeone.testing.DevServer;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ final class SshServer implements AutoCloseable {
         if (USER.equals("root")) {
             Files.createDirectories(Path.of("/run/sshd")); // normally created by the service manager
         }
-        int port = freePort();
+        int port = DevServer.freePort();
         Files.writeString(
                 directory.resolve("sshd_config"), configuration(directory, port) + String.join("\n", settings) + "\n");
         return new SshServer(directory, port, launch(directory, port));
@@ -154,12 +154,6 @@ final class SshServer implements AutoCloseable {
             throw new IllegalStateException(command + " failed: " + output);
         }
         return output;
-    }
-
-    static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static boolean listens(int port) {

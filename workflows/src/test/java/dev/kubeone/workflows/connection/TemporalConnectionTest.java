@@ -10,6 +10,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
+import dev.kubeone.testing.DevServer;
 import dev.kubeone.workflows.Example;
 import dev.kubeone.workflows.FakeWorld;
 import dev.kubeone.workflows.contract.InstallWorkflow;
@@ -46,7 +47,7 @@ class TemporalConnectionTest {
 
     @Test
     void usesTheServerFromTheEnvironmentAndReportsASilentOneUnreachable() throws IOException {
-        var nobody = "127.0.0.1:" + freePort();
+        var nobody = "127.0.0.1:" + DevServer.freePort();
         var profile = ServerProfile.read(environment("TEMPORAL_ADDRESS", nobody));
         assertThat(profile.address()).contains(nobody);
         assertThatThrownBy(() -> TemporalConnection.open(profile, RpcDeadlines.COMMAND))
@@ -146,7 +147,7 @@ class TemporalConnectionTest {
 
     @Test
     void onTheJavaTestServerARunSurvivesItsWorker() throws IOException {
-        var port = freePort();
+        var port = DevServer.freePort();
         try (var server = TestServer.createPortBoundServer(port);
                 var connection =
                         TemporalConnection.open(ServerProfile.plain("127.0.0.1:" + port), RpcDeadlines.WORKER)) {
@@ -186,7 +187,7 @@ class TemporalConnectionTest {
 
     @Test
     void workerCallsWaitForAnUnavailableServerAndResume() throws IOException {
-        var port = freePort();
+        var port = DevServer.freePort();
         TemporalConnection connection;
         try (var server = TestServer.createPortBoundServer(port)) {
             assertThat(server).isNotNull();
@@ -224,12 +225,6 @@ class TemporalConnectionTest {
             return Files.writeString(folder.resolve("none.toml"), "[profile.default]\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 }

@@ -4,6 +4,7 @@ import static dev.kubeone.lab.ChangingCluster.KUBECTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.testing.Tier;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,10 +14,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the workers' Helm chart in one cluster, and manages a second cluster with those workers. */
+/**
+ * Runs the workers' Helm chart in one cluster, and installs and upgrades a second cluster with those workers. Their image
+ * and the client are both made from the plain archive.
+ */
 @OnLabHosts
 @Tag(Tier.RELEASE)
 class HelmChartE2E {
+    private static final String FROM = "1.33.4";
+    private static final String TO = "1.34.3";
     private static final String WORKERS = KUBECTL + "-n kubeone ";
 
     /** Builds the shipped Dockerfile on the lab's Debian with this machine's Java. */
@@ -73,17 +79,19 @@ class HelmChartE2E {
     private Path directory;
 
     private String server;
+    private Path unpacked;
 
     @Test
-    void replicasInstallAClusterWhileTheyAreReplacedAndShareItsBackups() {
+    void replicasInstallAClusterWhileTheyAreReplacedShareItsBackupsAndUpgradeIt() throws IOException {
+        unpacked = Checkout.unpackArchive(directory.resolve("unpacked"));
         try (var home = new LabCluster(1, 0, Map.of());
                 var managed = LabHosts.second(1, 0)) {
             var hosts = home.hosts();
             var host = hosts.controlPlane(1);
             var text = managed.manifest("managed");
             var sshKey = field(text, "sshPrivateKeyFile");
-            var manifest = home.write("managed", text.replace(sshKey, "/ssh/id_ed25519"))
-                    .toString();
+            var wanted = text.replace(sshKey, "/ssh/id_ed25519");
+            var manifest = home.write("managed", wanted.replace(TO, FROM)).toString();
             deployWorkers(home, sshKey);
 
             try (var install = start("apply", "-y", "-m", manifest)) {
@@ -94,13 +102,23 @@ class HelmChartE2E {
             }
 
             assertThat(managed.onHost(managed.controlPlane(1), KUBECTL + "get nodes --no-headers"))
-                    .contains(" Ready ");
+                    .contains(" Ready ", " v" + FROM);
             client("backup", "create", "-m", manifest);
             var backup = hosts.onHost(host, "basename /srv/snapshots/kubeone/_backups/managed/*.age .tar.age")
                     .strip();
             replaceWorkers(hosts);
             assertThat(client("backup", "list", "managed")).contains(backup);
             assertThat(client("apply", "-y", "-m", manifest)).containsIgnoringCase("nothing to do");
+
+            try (var upgrade =
+                    start("apply", "-y", "-m", home.write("managed", wanted).toString())) {
+                upgrade.await(Duration.ofMinutes(8)).mustSucceed();
+            }
+
+            assertThat(managed.onHost(managed.controlPlane(1), KUBECTL + "get nodes --no-headers"))
+                    .contains(" Ready ", " v" + TO);
+            assertThat(managed.onHost(managed.controlPlane(1), KUBECTL + "version"))
+                    .contains("Server Version: v" + TO);
             assertThat(hosts.onHost(host, WORKERS + "get pods --no-headers | awk '{print $2, $3, $4}'")
                             .lines())
                     .as("ready, status and restarts")
@@ -164,7 +182,8 @@ class HelmChartE2E {
     }
 
     private Program start(String... arguments) {
-        var command = new ArrayList<>(List.of(Checkout.CLIENT.toString()));
+        var command =
+                new ArrayList<>(List.of(unpacked.resolve("bin/kubeone-client").toString()));
         command.addAll(List.of(arguments));
         var home = directory.toString();
         return Program.start(

@@ -11,7 +11,7 @@ import java.util.UUID;
 
 /** Manages the probe pods from which cluster checks are run. */
 public record Fabric8Probes(ApiCalls api) implements Probes {
-    private static final Duration STARTS = Duration.ofSeconds(30);
+    private static final Duration GRACE = Duration.ofSeconds(30);
 
     @Override
     public String start(String node, String image) {
@@ -48,6 +48,6 @@ public record Fabric8Probes(ApiCalls api) implements Probes {
         return api.callThatWaits(
                 "start a pod on each node",
                 ProbeObjects.WATCH_RECOVERY,
-                client -> new ProbeObjects(client, name).start(nodes, image, STARTS, remove));
+                client -> new ProbeObjects(client, name).start(nodes, image, GRACE, remove));
     }
 }

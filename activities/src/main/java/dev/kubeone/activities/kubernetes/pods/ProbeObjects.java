@@ -38,10 +38,13 @@ record ProbeObjects(KubernetesClient client, String name) {
     /** After its API server restarts, a kubelet backs off for up to a minute before it watches pods, and again before it lists them. */
     static final Duration WATCH_RECOVERY = Duration.ofMinutes(2);
 
-    private static final Duration BETWEEN_NODE_CHECKS = Duration.ofSeconds(5);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(5);
 
-    /** @param longest the timeout for the pods to start, from when their kubelets have seen them */
-    ProbeSet start(List<String> nodes, String image, Duration longest, Runnable remove) {
+    /**
+     * @param grace how long a pod has to overcome an error after the kubelets have seen the pods. A pod without an error
+     *     also gets what remains of {@link #WATCH_RECOVERY}.
+     */
+    ProbeSet start(List<String> nodes, String image, Duration grace, Runnable remove) {
         deleteAbandoned();
         String service;
         try {
@@ -50,10 +53,9 @@ record ProbeObjects(KubernetesClient client, String name) {
         } catch (KubernetesClientException e) {
             return new ProbeSet(Map.of(), Map.of(), withoutNames(PodDryRun.refusal(e)), "", remove);
         }
-        awaitKubelets();
         var running = new TreeMap<String, String>();
         var failed = new TreeMap<String, String>();
-        for (var pod : await(longest, each -> !ProbePods.seen(each) || ProbePods.runs(each) || ProbePods.ended(each))) {
+        for (var pod : awaitStart(grace)) {
             if (ProbePods.runs(pod)) {
                 running.put(pod.getSpec().getNodeName(), pod.getMetadata().getUid());
             } else if (!NO_FAULT.contains(String.valueOf(pod.getStatus().getReason()))) {
@@ -137,14 +139,26 @@ record ProbeObjects(KubernetesClient client, String name) {
         return name;
     }
 
-    /** Does not wait for a node that stops being Ready, because its kubelet is not merely late. */
-    private void awaitKubelets() {
+    private List<Pod> awaitStart(Duration grace) {
         var deadline = Instant.now().plus(WATCH_RECOVERY);
-        boolean late;
-        do {
-            late = await(BETWEEN_NODE_CHECKS, ProbePods::seen).stream()
-                    .anyMatch(pod -> !ProbePods.seen(pod) && isOnReadyNode(pod));
-        } while (late && Instant.now().isBefore(deadline));
+        // The kubelet of a node that stops being Ready is not merely late.
+        awaitLate(ProbePods::seen, this::isOnReadyNode, BETWEEN_CHECKS, deadline);
+        return awaitLate(
+                pod -> !ProbePods.seen(pod) || ProbePods.runs(pod) || ProbePods.ended(pod),
+                pod -> isOnReadyNode(pod)
+                        && new PodDiagnosis(client).first(Stream.of(pod)).isEmpty(),
+                grace,
+                deadline.plus(grace));
+    }
+
+    /** Waits up to {@code first} for all pods to be done, and then until the deadline while one is merely late. */
+    private List<Pod> awaitLate(Predicate<Pod> done, Predicate<Pod> late, Duration first, Instant deadline) {
+        var pods = await(first, done);
+        while (Instant.now().isBefore(deadline)
+                && pods.stream().anyMatch(done.negate().and(late))) {
+            pods = await(BETWEEN_CHECKS, done);
+        }
+        return pods;
     }
 
     private boolean isOnReadyNode(Pod pod) {

@@ -1,15 +1,19 @@
 package dev.kubeone.activities.kubernetes.pods;
 
+import static dev.kubeone.activities.kubernetes.ReportedPods.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.activities.kubernetes.LoopbackApiServer;
 import dev.kubeone.testing.NeedsLab;
-import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -50,34 +54,65 @@ class ProbePodsIT {
     void aReadyNodeMaySeeItsPodLate(@TempDir Path folder) throws Exception {
         try (var server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder);
                 var client = server.client()) {
-            client.resource(new NodeBuilder()
-                            .withNewMetadata()
-                            .withName("late")
-                            .endMetadata()
-                            .withNewStatus()
-                            .addNewCondition()
-                            .withType("Ready")
-                            .withStatus("True")
-                            .endCondition()
-                            .endStatus()
-                            .build())
-                    .create();
+            createReadyNode(client, "late");
             var objects = new ProbeObjects(client, "kubeone-probe-1");
-            var pods = client.pods().inNamespace("kube-system").withField("spec.nodeName", "late");
             var started = CompletableFuture.supplyAsync(
                     () -> objects.start(List.of("late", "gone"), "x", Duration.ofMillis(1), objects::delete));
 
             assertThatThrownBy(() -> started.get(8, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
-            var pod = pods.informOnCondition(all -> !all.isEmpty())
-                    .get(1, TimeUnit.MINUTES)
-                    .get(0);
-            pod.getStatus().setPhase("Running");
-            client.resource(pod).updateStatus();
+            report(client, "late", "{phase: Running}");
 
             try (var probes = started.get(1, TimeUnit.MINUTES)) {
                 assertThat(probes.running()).containsOnlyKeys("late");
                 assertThat(probes.failed()).containsOnlyKeys("gone");
             }
         }
+    }
+
+    @Test
+    void aPodWithoutAnErrorMayStartSlowly(@TempDir Path folder) throws Exception {
+        try (var server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder);
+                var client = server.client()) {
+            createReadyNode(client, "slow");
+            createReadyNode(client, "broken");
+            var objects = new ProbeObjects(client, "kubeone-probe-1");
+            var started = CompletableFuture.supplyAsync(
+                    () -> objects.start(List.of("slow", "broken"), "x", Duration.ofMillis(1), objects::delete));
+            report(client, "slow", waiting("ContainerCreating"));
+            report(client, "broken", waiting("ErrImagePull"));
+
+            assertThatThrownBy(() -> started.get(8, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+            report(client, "slow", "{phase: Running}");
+
+            try (var probes = started.get(1, TimeUnit.MINUTES)) {
+                assertThat(probes.running()).containsOnlyKeys("slow");
+                assertThat(probes.failed()).containsExactly(Map.entry("broken", "the pod is Pending (ErrImagePull)"));
+            }
+        }
+    }
+
+    /** The status of a pod that has long been unready. */
+    private static String waiting(String reason) {
+        return """
+                {phase: Pending, startTime: '2020-01-01T00:00:00Z',
+                 conditions: [{type: Ready, status: 'False', lastTransitionTime: '2020-01-01T00:00:00Z'}],
+                 containerStatuses: [{name: probe, image: x, imageID: '', ready: false, restartCount: 0,
+                   state: {waiting: {reason: %s}}}]}""".formatted(reason);
+    }
+
+    private static void createReadyNode(KubernetesClient client, String name) {
+        var node = "{metadata: {name: " + name + "}, status: {conditions: [{type: Ready, status: 'True'}]}}";
+        client.resource(yaml(node, Node.class)).create();
+    }
+
+    private static void report(KubernetesClient client, String node, String status) throws Exception {
+        var pod = client.pods()
+                .inNamespace("kube-system")
+                .withField("spec.nodeName", node)
+                .informOnCondition(all -> !all.isEmpty())
+                .get(1, TimeUnit.MINUTES)
+                .get(0);
+        pod.setStatus(yaml(status, PodStatus.class));
+        client.resource(pod).updateStatus();
     }
 }

@@ -21,8 +21,9 @@ public interface Probes {
     void delete(String node);
 
     /**
-     * Creates a pod on each node and a Service that targets DNS, and waits for the pods: up to two minutes for the
-     * kubelets to see them, and then 30 seconds. Several sets can exist at once. The caller must close the set.
+     * Creates a pod on each node and a Service that targets DNS, and waits up to two and a half minutes for the pods.
+     * A pod with an error gets 30 seconds after the kubelets have seen the pods. Several sets can exist at once. The
+     * caller must close the set.
      */
     ProbeSet startOn(List<String> nodes, String image);
 

@@ -105,13 +105,13 @@ public final class ApiProbe implements AutoCloseable {
         var what = number % 2 == 0 ? "read" : "write";
         String problem;
         try {
-            var status = request(number);
+            var answer = request(number);
             // An API server that stops responds so on open connections, and client-go repeats the request.
-            if (status == 503 && base.getScheme().equals("http")) {
+            if (answer.status() == 503 && base.getScheme().equals("http")) {
                 repeated.incrementAndGet();
-                status = request(number);
+                answer = request(number);
             }
-            problem = status < 300 ? "" : "status " + status;
+            problem = answer.status() < 300 ? "" : "status " + answer.status() + " " + answer.body();
         } catch (IOException e) {
             problem = e.toString();
         }
@@ -125,15 +125,15 @@ public final class ApiProbe implements AutoCloseable {
         }
     }
 
-    private int request(int number) throws IOException {
+    private Answer request(int number) throws IOException {
         return number % 2 == 0 ? read() : write(number);
     }
 
-    private int read() throws IOException {
+    private Answer read() throws IOException {
         return answer(connection("/api/v1/namespaces/default/configmaps?limit=5"));
     }
 
-    private int write(int number) throws IOException {
+    private Answer write(int number) throws IOException {
         var name = "probe-" + number / 2 % OBJECTS;
         var connection = connection("/api/v1/namespaces/default/configmaps/" + name);
         connection.setRequestMethod("PUT");
@@ -165,14 +165,16 @@ public final class ApiProbe implements AutoCloseable {
         return connection;
     }
 
-    private static int answer(HttpURLConnection connection) throws IOException {
+    private static Answer answer(HttpURLConnection connection) throws IOException {
         var status = connection.getResponseCode();
         try (var body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             var text = body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
             // client-go repeats a request that a stopping server did not accept. kubectl proxy cannot repeat a write.
-            return status == 500 && text.contains("graceful shutdown GOAWAY") ? 503 : status;
+            return new Answer(status == 500 && text.contains("graceful shutdown GOAWAY") ? 503 : status, text.strip());
         }
     }
+
+    private record Answer(int status, String body) {}
 
     /** Fails if any request failed or was slow. The failure message includes the load balancer's log. */
     void assertNoneBad() {

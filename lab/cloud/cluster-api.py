@@ -50,7 +50,10 @@ printf 'overlay\\nbr_netfilter\\n' >/etc/modules-load.d/node.conf
 modprobe -a overlay br_netfilter
 printf 'net.ipv4.ip_forward=1\\nnet.bridge.bridge-nf-call-iptables=1\\nfs.inotify.max_user_instances=8192\\n' >/etc/sysctl.d/99-node.conf
 sysctl -q --system
-containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/' >/etc/containerd/config.toml
+# The mirror has kubeadm's sandbox image, which can differ from containerd's default.
+sandbox=$(kubeadm config images list --kubernetes-version "$version" | grep /pause:)
+containerd config default |
+  sed -e 's/SystemdCgroup = false/SystemdCgroup = true/' -e "s|registry.k8s.io/pause:[0-9.]*|$sandbox|" >/etc/containerd/config.toml
 systemctl restart containerd
 """
 

@@ -32,6 +32,10 @@ FROM agnhost AS nautilus
 COPY data.json nautilus.jpg /
 CMD ["test-webserver"]
 
+# This image is only mounted as a volume. The test recognizes it by these two texts, which the original has in the same files.
+FROM lab/conformance:1 AS kitten
+RUN echo kitten.jpg >/data.json && rm /etc/os-release && echo 'NAME="Stand-in for Alpine Linux"' >/etc/os-release
+
 FROM lab/conformance:1 AS nginx
 WORKDIR /usr/share/nginx/html
 RUN echo "It works!" >index.html

@@ -52,6 +52,7 @@ public final class InstallKeys implements RequestedStep<InstallKeys.Inputs>, Scr
                 .with(
                         "rotation/rotation.sh",
                         "pki/bundle.sh",
+                        "pki/certificates.sh",
                         "controlplane/health.sh",
                         "kubelet/static-pods.sh",
                         "etcd/etcd.sh",

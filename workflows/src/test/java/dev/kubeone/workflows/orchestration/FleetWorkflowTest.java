@@ -36,8 +36,10 @@ import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.failure.ApplicationErrorCategory;
 import io.temporal.failure.ApplicationFailure;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
+import io.temporal.worker.WorkerOptions;
 import io.temporal.worker.WorkflowImplementationOptions;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,9 +58,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FleetWorkflowTest {
     private static final DecisionRequest ALL = about("");
 
+    private final DroppedActivityTasks dropped = new DroppedActivityTasks();
     private final TestWorkflowEnvironment environment =
             TestWorkflowEnvironment.newInstance(TestEnvironmentOptions.newBuilder()
                     .setInitialTime(Instant.parse("2027-01-04T09:00:00Z"))
+                    .setWorkflowServiceStubsOptions(WorkflowServiceStubsOptions.newBuilder()
+                            .addGrpcClientInterceptor(dropped)
+                            .build())
                     .setWorkflowClientOptions(WorkflowClientOptions.newBuilder()
                             .setDataConverter(WorkflowJson.dataConverter())
                             .build())
@@ -71,9 +77,11 @@ class FleetWorkflowTest {
     private FleetWorkflow rollout;
     private final AtomicInteger surveys = new AtomicInteger();
     private HistoryLimit limit = HistoryLimit.DEFAULT;
+    private WorkerOptions coordinatorOptions = WorkerOptions.getDefaultInstance();
 
     @AfterEach
     void stop() {
+        dropped.stop();
         environment.close();
     }
 
@@ -105,6 +113,20 @@ class FleetWorkflowTest {
                         .fetchHistory(Names.rollout("shops"))
                         .getEvents())
                 .hasSizeLessThan(600);
+    }
+
+    /** The runs finish before the worker takes their surveys, so the rollout cancels those in the queue. */
+    @Test
+    void aBusyWorkerDoesNotHoldUpTheWaves() {
+        coordinatorOptions = WorkerOptions.newBuilder()
+                .setMaxConcurrentActivityTaskPollers(1)
+                .setMaxWorkerActivitiesPerSecond(2)
+                .setDisableEagerExecution(true)
+                .build();
+        start(true, wave("canary", 3600, cluster("a")), wave("rest", 3600, cluster("b")));
+
+        assertThat(end().state()).isEqualTo(RunState.DONE);
+        assertThat(startOf("b")).startsWith("2027-01-04T10:0");
     }
 
     @Test
@@ -315,7 +337,7 @@ class FleetWorkflowTest {
     @SafeVarargs
     @SuppressWarnings("varargs")
     private void start(boolean approved, Wave<FleetRequest.Cluster>... waves) {
-        var worker = environment.newWorker(Names.TASK_QUEUE);
+        var worker = environment.newWorker(Names.TASK_QUEUE, coordinatorOptions);
         worker.registerWorkflowImplementationTypes(NoticeWorkflowImpl.class);
         worker.registerWorkflowImplementationFactory(
                 FleetWorkflow.class,

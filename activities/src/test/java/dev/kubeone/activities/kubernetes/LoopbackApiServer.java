@@ -95,9 +95,11 @@ public final class LoopbackApiServer implements AutoCloseable {
                 .build();
     }
 
+    /** The API server responds before it is ready, and creates its own Service only after that. */
     private static boolean answers(KubernetesClient client) {
         try {
-            return client.namespaces().withName("kube-system").get() != null;
+            var service = client.services().inNamespace("default").withName("kubernetes");
+            return client.namespaces().withName("kube-system").get() != null && service.get() != null;
         } catch (KubernetesClientException notYet) {
             return false;
         }

@@ -84,6 +84,8 @@ class ChainE2E {
             kubectl -n kube-system get configmap kube-proxy -o jsonpath='{.data}'
             """;
 
+    private static final String WORKLOADS_RETURNED = "wait for the system workloads: done.*all available";
+
     private static LabCluster cluster;
     private static Path manifest;
 
@@ -213,7 +215,9 @@ class ChainE2E {
         writeManifest(TO);
         var data = new RestoredCluster(cluster, manifest);
 
-        assertThat(data.client("apply", "-y").mustSucceed().output()).contains("remove etcd member " + first);
+        assertThat(data.client("apply", "-y").mustSucceed().output())
+                .contains("remove etcd member " + first)
+                .containsPattern(WORKLOADS_RETURNED);
 
         assertThat(changing.members(first))
                 .containsExactlyInAnyOrder(first, hosts.controlPlane(2), hosts.controlPlane(3));
@@ -228,7 +232,8 @@ class ChainE2E {
         data.client("backup", "create").mustSucceed();
         data.diverge();
 
-        data.client("restore", "-y", "latest").mustSucceed();
+        assertThat(data.client("restore", "-y", "latest").mustSucceed().output())
+                .containsPattern(WORKLOADS_RETURNED);
 
         data.assertRestored();
     }

@@ -20,7 +20,7 @@ import java.util.Map;
  * @param reachedAfterMs delay before each command, job or API connection, regardless of the simulation speed
  * @param failing failures by job name. For a cluster the keys are {@code service shop/web} (responds with the exit code
  *     as its status), {@code job shop/smoke}, {@code deployment shop/web} (no available replica; the text names its node), {@code pod
- *     kube-system/canal} (never rolls out) and {@code network policies} (not enforced)
+ *     kube-system/canal} (never rolls out), {@code aggregated api} (unavailable) and {@code network policies} (not enforced)
  * @param podsHeld whether a disruption budget blocks evictions from the node
  * @param podsHeldBy the budget's namespace and name; defaults to the simulation's budget
  * @param facts overrides of observed facts: {@code machine.cpus: "1"}

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Deployments of a simulated cluster. */
 record SimulatedWorkloads(ClusterStore store) implements Workloads {
@@ -33,6 +34,13 @@ record SimulatedWorkloads(ClusterStore store) implements Workloads {
     public List<Workload> ofSystem() {
         return all().stream()
                 .filter(workload -> workload.key().startsWith("Deployment kube-"))
+                .toList();
+    }
+
+    @Override
+    public List<String> unavailableApis() {
+        return Stream.ofNullable(store.world().clusterFaults().failing().get("aggregated api"))
+                .map(Faults.Failing::text)
                 .toList();
     }
 

@@ -131,6 +131,17 @@ class ComponentChecksTest {
         assertThat(time.now()).isAfterOrEqualTo(began.plusSeconds(20));
     }
 
+    @Test
+    void anAggregatedApiIsAwaitedAlthoughAllPodsAreAvailable() throws IOException {
+        var gate = new AwaitSystemWorkloads().planned("after a restore").orElseThrow();
+        var time = new SkippedTime();
+        var began = time.now();
+        fault("aggregated api", "APIService v1beta1.metrics.k8s.io is unavailable");
+
+        assertThat(run(gate, time).warnings()).containsExactly("APIService v1beta1.metrics.k8s.io is unavailable");
+        assertThat(time.now()).isAfterOrEqualTo(began.plusSeconds(360));
+    }
+
     private PlannedStep afterChangingCanal(String id) {
         manifest = canal(1400);
         return step(plan(RunKind.APPLY), id);

@@ -63,6 +63,10 @@ public final class Repair {
                 : view.seeing(new FactsAfterRepair(view, resets(), members(), nodes().toList(), full).facts());
     }
 
+    public boolean deletesNodes() {
+        return nodes().findAny().isPresent();
+    }
+
     public void outline(OutlineBuilder outline) {
         intact.ifPresent(on -> outline(outline, on));
     }

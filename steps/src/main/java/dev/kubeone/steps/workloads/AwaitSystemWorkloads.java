@@ -12,10 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Waits for the pod network, DNS and the other system workloads after an outage of the API. The plan cannot know which of them
- * worked before the outage, so one that does not return is a warning.
+ * Waits for the pod network, DNS, the other system workloads and the aggregated APIs after an outage of the API or of a node. The
+ * plan cannot know which of them worked before the outage, so one that does not return is a warning.
  */
 public final class AwaitSystemWorkloads implements ClusterStep<AwaitSystemWorkloads.Inputs> {
     /** The kubelet waits up to five minutes before it restarts a container that kept crashing without the API. */
@@ -37,13 +38,17 @@ public final class AwaitSystemWorkloads implements ClusterStep<AwaitSystemWorklo
     public Optional<PlannedStep> needed(ClusterView view) {
         return view.facts().api().reachable()
                 ? Optional.empty()
-                : Need.of(this, "their pods may restart when the API returns")
-                        .inputs(new Inputs(LIMIT_SECONDS))
-                        .timeoutSeconds(2 * LIMIT_SECONDS)
-                        .attempts(3)
-                        .skippable()
-                        .interruptible()
-                        .planned();
+                : planned("their pods may restart when the API returns");
+    }
+
+    public Optional<PlannedStep> planned(String why) {
+        return Need.of(this, why)
+                .inputs(new Inputs(LIMIT_SECONDS))
+                .timeoutSeconds(2 * LIMIT_SECONDS)
+                .attempts(3)
+                .skippable()
+                .interruptible()
+                .planned();
     }
 
     @Override
@@ -67,7 +72,13 @@ public final class AwaitSystemWorkloads implements ClusterStep<AwaitSystemWorklo
                 false, warnings.isEmpty() ? "all available" : warnings.size() + " unavailable", 0, warnings);
     }
 
+    /** An aggregated API returns later than its pods, and no namespace can be deleted until then. */
     private static List<String> unavailable(Workloads workloads) {
+        return Stream.concat(lackingPods(workloads), workloads.unavailableApis().stream())
+                .toList();
+    }
+
+    private static Stream<String> lackingPods(Workloads workloads) {
         return workloads.ofSystem().stream()
                 .filter(workload -> !workload.whole())
                 .flatMap(workload -> {
@@ -76,7 +87,6 @@ public final class AwaitSystemWorkloads implements ClusterStep<AwaitSystemWorklo
                             .whyNotAvailable(words[1], words[0] + "/" + words[2])
                             .map(why -> workload.key() + " is unavailable: " + why)
                             .stream();
-                })
-                .toList();
+                });
     }
 }

@@ -71,6 +71,15 @@ class RepairTest {
     }
 
     @Test
+    void aRunThatDeletesANodeEndsByWaitingForTheSystemWorkloads() {
+        assertThat(plan(RunKind.APPLY, false).steps().map(PlannedStep::name)).doesNotContain("AwaitSystemWorkloads");
+        without("cp-1");
+        hosts.put("cp-1", Example.bare(manifest.leader(), Example.DEBIAN));
+
+        assertThat(plan(RunKind.APPLY, false).steps().map(PlannedStep::name)).endsWith("AwaitSystemWorkloads");
+    }
+
+    @Test
     void anUnreachableHostKeepsItsMemberEvenWithRemoveHosts() {
         without("cp-3");
         unreachable("cp-3");

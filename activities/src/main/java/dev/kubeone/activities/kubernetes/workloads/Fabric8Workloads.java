@@ -40,6 +40,11 @@ public record Fabric8Workloads(ApiCalls api) implements Workloads {
     }
 
     @Override
+    public List<String> unavailableApis() {
+        return api.call("list APIServices", client -> new StuckObjects(client).apisThatMayReturn());
+    }
+
+    @Override
     public Optional<String> whyNotAvailable(String namespace, String workload) {
         return api.call(
                 "check " + workload, client -> new WorkloadReading(client).whyNotAvailable(namespace, workload));

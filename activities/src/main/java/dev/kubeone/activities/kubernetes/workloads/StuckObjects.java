@@ -41,21 +41,37 @@ final class StuckObjects {
         return Stream.concat(services, namespaces).toList();
     }
 
+    /** Returns the unavailable APIServices that have a Service, without a grace period. */
+    List<String> apisThatMayReturn() {
+        return client.apiServices().list().getItems().stream()
+                .flatMap(service -> unavailable(service)
+                        .filter(condition -> !"ServiceNotFound".equals(condition.getReason()))
+                        .map(condition -> described(service, condition))
+                        .stream())
+                .toList();
+    }
+
     private Optional<Symptom> unserved(APIService service) {
         var name = service.getMetadata().getName();
-        return service.getStatus() == null
-                ? Optional.empty()
-                : service.getStatus().getConditions().stream()
-                        .filter(condition -> condition.getType().equals("Available"))
-                        .filter(condition -> condition.getStatus().equals("False"))
-                        .filter(condition -> since(condition).isBefore(usual))
-                        .map(condition -> new Symptom(
-                                "api/" + name,
-                                "APIService " + name + " is unavailable (" + condition.getMessage()
-                                        + "), so namespaces cannot be deleted",
-                                "check why its pods do not respond; if it is no longer needed, run: kubectl delete apiservice "
-                                        + name))
-                        .findFirst();
+        return unavailable(service)
+                .filter(condition -> since(condition).isBefore(usual))
+                .map(condition -> new Symptom(
+                        "api/" + name,
+                        described(service, condition) + ", so namespaces cannot be deleted",
+                        "check why its pods do not respond; if it is no longer needed, run: kubectl delete apiservice "
+                                + name));
+    }
+
+    private static Optional<APIServiceCondition> unavailable(APIService service) {
+        return Stream.ofNullable(service.getStatus())
+                .flatMap(status -> status.getConditions().stream())
+                .filter(condition -> condition.getType().equals("Available"))
+                .filter(condition -> condition.getStatus().equals("False"))
+                .findFirst();
+    }
+
+    private static String described(APIService service, APIServiceCondition condition) {
+        return "APIService " + service.getMetadata().getName() + " is unavailable (" + condition.getMessage() + ")";
     }
 
     private static Instant since(APIServiceCondition condition) {

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -146,7 +147,22 @@ class ClusterSymptomsIT {
         assertThat(new StuckObjects(client).all())
                 .as("one that may still start")
                 .isEmpty();
+        assertThat(new StuckObjects(client).apisThatMayReturn())
+                .as("one without a Service")
+                .isEmpty();
+
+        var service = client.resource(yaml(
+                "{apiVersion: v1, kind: Service, metadata: {name: gone, namespace: default},"
+                        + " spec: {ports: [{name: https, port: 443}]}}",
+                Service.class));
+        service.create();
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(new StuckObjects(client).apisThatMayReturn())
+                        .singleElement()
+                        .asString()
+                        .startsWith("APIService v1.gone.example.com is unavailable ("));
         client.apiServices().withName("v1.gone.example.com").delete();
+        service.delete();
     }
 
     @Test

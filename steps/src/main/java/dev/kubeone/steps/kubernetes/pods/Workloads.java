@@ -26,6 +26,9 @@ public interface Workloads {
     /** The Deployments and DaemonSets in kube-system and in the namespace of the pod network. */
     List<Workload> ofSystem();
 
+    /** Describes the APIServices that are unavailable now. One without a Service is omitted, because waiting does not help it. */
+    List<String> unavailableApis();
+
     /**
      * Returns the fail-closed admission webhooks for core objects whose Service has no ready pod, as "webhook NAME of
      * ValidatingWebhookConfiguration NAME (service NAMESPACE/NAME)".

@@ -71,6 +71,7 @@ public final class ApplySequence implements Sequence {
         phases.configureAndJoinHosts();
         phases.checkCluster();
         phases.removeHosts();
+        phases.awaitWorkloads();
         phases.reportFindings();
         return phases.outline.outline();
     }
@@ -84,6 +85,7 @@ public final class ApplySequence implements Sequence {
         private ClusterView configured;
 
         private Needs needs = new Needs(false, false, false);
+        private boolean deletesNodes;
 
         Phases(ClusterView observed) {
             view = onlyDrift ? MixedEtcd.reliable(observed) : observed;
@@ -95,6 +97,7 @@ public final class ApplySequence implements Sequence {
             if (!onlyDrift) {
                 var repair = new Repair(view);
                 repair.outline(outline);
+                deletesNodes = repair.deletesNodes();
                 view = repair.after();
                 needs = Needs.of(view);
             }
@@ -134,11 +137,18 @@ public final class ApplySequence implements Sequence {
                 install.checkJoined(outline, joined);
             }
             install.checkDeployed(configured, outline, joined);
-            AfterOutage.outline(view, outline);
         }
 
         void removeHosts() {
             new LeavingHosts(view).outline(outline);
+        }
+
+        void awaitWorkloads() {
+            if (deletesNodes) {
+                AfterOutage.outline(outline, "the pods of deleted Nodes have to be replaced");
+            } else {
+                AfterOutage.outline(view, outline);
+            }
         }
 
         void reportFindings() {

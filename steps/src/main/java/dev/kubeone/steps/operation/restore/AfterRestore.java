@@ -25,6 +25,7 @@ import dev.kubeone.steps.restore.RestoredNodes;
 import dev.kubeone.steps.restore.UpdateRestoredObjects;
 import dev.kubeone.steps.rotation.PublishCa;
 import dev.kubeone.steps.rotation.RestartWorkloads;
+import dev.kubeone.steps.sequence.AfterOutage;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.versions.UpgradeFirst;
@@ -90,6 +91,7 @@ final class AfterRestore {
                     .end()
                     .eachHost(nodes, List.of(podNetwork))
                     .end();
+            AfterOutage.outline(outline, "their pods may restart when the API returns");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.kubeone.model.plan.Stage;
 import dev.kubeone.steps.etcd.data.RestartNodeAgents;
 import dev.kubeone.steps.join.KubeadmInit;
 import dev.kubeone.steps.kubeadm.ComponentArguments;
+import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.Sequence;
 import dev.kubeone.steps.operation.SequenceSteps;
 import dev.kubeone.steps.operation.install.InstallSequence;
@@ -19,6 +20,7 @@ import dev.kubeone.steps.restore.RestorePoint;
 import dev.kubeone.steps.restore.UploadSnapshot;
 import dev.kubeone.steps.rotation.InstallKeys;
 import dev.kubeone.steps.rotation.PublishCa;
+import dev.kubeone.steps.sequence.AfterOutage;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Step;
 import java.util.ArrayList;
@@ -84,6 +86,9 @@ final class OnNewHosts {
             }
             stages.add(new Stage(stage.title(), lanes, stage.part()));
         }
+        var last = new OutlineBuilder(view);
+        AfterOutage.outline(last, "the pods of lost hosts have to be replaced");
+        stages.addAll(last.outline().stages());
         return new Sequence.Outline(stages, plain.kept(), plain.findings(), plain.batchPolicy());
     }
 

@@ -16,6 +16,7 @@ import dev.kubeone.steps.restore.RestoreLoss;
 import dev.kubeone.steps.restore.RestorePoint;
 import dev.kubeone.steps.restore.RestoredNodes;
 import dev.kubeone.steps.restore.RevokedCredentials;
+import dev.kubeone.steps.sequence.AfterOutage;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.versions.SameVersion;
 import java.util.List;
@@ -90,7 +91,8 @@ public final class RestoreOperation implements Operation, Sequence {
 
     @Override
     public Stream<Step<?>> steps() {
-        return Stream.concat(inPlace.steps(), onNewHosts.steps());
+        return Stream.of(inPlace.steps(), onNewHosts.steps(), AfterOutage.steps())
+                .flatMap(steps -> steps);
     }
 
     @Override

@@ -282,6 +282,16 @@ class RestorePlanTest {
     }
 
     @Test
+    void theSystemWorkloadsAreAwaitedLastUnlessAHostIsMissing() {
+        assertThat(List.of(inPlace(point(BACKUP, 900)), onNewHosts(BACKUP)))
+                .allSatisfy(plan -> assertThat(plan.stages().stream().map(RestorePlanTest::names))
+                        .endsWith(List.of("AwaitSystemWorkloads"), List.of("RecordCompletion")));
+        assertThat(inPlace(point(BACKUP, 900), "w-1").steps().map(PlannedStep::name))
+                .contains("RestartNodeAgents")
+                .doesNotContain("AwaitSystemWorkloads");
+    }
+
+    @Test
     void newHostsJoinOnlyAfterTheOldNodesAndPodsAreGone() {
         var plan = onNewHosts(BACKUP);
 

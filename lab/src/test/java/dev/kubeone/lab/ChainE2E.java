@@ -84,6 +84,17 @@ class ChainE2E {
             kubectl -n kube-system get configmap kube-proxy -o jsonpath='{.data}'
             """;
 
+    /** Moves the only pod of an aggregated API to this host, so that the loss of the host always takes that API down. */
+    private static final String TAKE_METRICS_SERVER = """
+            set -e
+            export KUBECONFIG=/etc/kubernetes/admin.conf
+            kubectl cordon -l "kubernetes.io/hostname!=$(hostname)"
+            kubectl -n kube-system delete pod -l k8s-app=metrics-server
+            kubectl -n kube-system wait pod -l k8s-app=metrics-server --for=condition=Ready --timeout=2m
+            kubectl uncordon -l "kubernetes.io/hostname!=$(hostname)"
+            kubectl -n kube-system get pod -l k8s-app=metrics-server -o jsonpath='{.items[*].spec.nodeName}'
+            """;
+
     private static final String WORKLOADS_RETURNED = "wait for the system workloads: done.*all available";
 
     private static LabCluster cluster;
@@ -211,6 +222,7 @@ class ChainE2E {
         var hosts = cluster.hosts();
         var first = hosts.controlPlane(1);
         var changing = new ChangingCluster(cluster, NAME, hosts.manifest(NAME), "");
+        assertThat(hosts.onHost(first, TAKE_METRICS_SERVER)).endsWith(first);
         changing.reinstall(first);
         writeManifest(TO);
         var data = new RestoredCluster(cluster, manifest);

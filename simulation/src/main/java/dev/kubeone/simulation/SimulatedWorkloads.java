@@ -38,6 +38,15 @@ record SimulatedWorkloads(ClusterStore store) implements Workloads {
     }
 
     @Override
+    public List<String> unreadySystemPods() {
+        return store.world().clusterFaults().failing().entrySet().stream()
+                .filter(fault -> fault.getKey().startsWith("pod kube-"))
+                .map(fault -> fault.getKey() + " is not ready")
+                .sorted()
+                .toList();
+    }
+
+    @Override
     public List<String> unavailableApis() {
         return Stream.ofNullable(store.world().clusterFaults().failing().get("aggregated api"))
                 .map(Faults.Failing::text)

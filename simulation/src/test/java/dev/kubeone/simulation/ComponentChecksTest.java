@@ -142,6 +142,15 @@ class ComponentChecksTest {
         assertThat(time.now()).isAfterOrEqualTo(began.plusSeconds(360));
     }
 
+    @Test
+    void anUnreadyPodIsAwaitedAlthoughItsWorkloadStillCountsIt() throws IOException {
+        var gate = new AwaitSystemWorkloads().planned("after a restore").orElseThrow();
+        fault("pod kube-system/metrics-server", "CrashLoopBackOff");
+
+        assertThat(run(gate, new SkippedTime()).warnings())
+                .containsExactly("pod kube-system/metrics-server is not ready");
+    }
+
     private PlannedStep afterChangingCanal(String id) {
         manifest = canal(1400);
         return step(plan(RunKind.APPLY), id);

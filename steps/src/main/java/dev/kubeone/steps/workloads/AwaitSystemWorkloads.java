@@ -72,9 +72,14 @@ public final class AwaitSystemWorkloads implements ClusterStep<AwaitSystemWorklo
                 false, warnings.isEmpty() ? "all available" : warnings.size() + " unavailable", 0, warnings);
     }
 
-    /** An aggregated API returns later than its pods, and no namespace can be deleted until then. */
+    /**
+     * Until a controller manager has taken over, the workloads' statuses are those from before the outage, so the pods count too.
+     * An aggregated API returns later than its pods, and no namespace can be deleted until then.
+     */
     private static List<String> unavailable(Workloads workloads) {
-        return Stream.concat(lackingPods(workloads), workloads.unavailableApis().stream())
+        var lacking = lackingPods(workloads).toList();
+        var causes = lacking.isEmpty() ? workloads.unreadySystemPods() : lacking;
+        return Stream.concat(causes.stream(), workloads.unavailableApis().stream())
                 .toList();
     }
 

@@ -40,6 +40,15 @@ public record Fabric8Workloads(ApiCalls api) implements Workloads {
     }
 
     @Override
+    public List<String> unreadySystemPods() {
+        return api.call(
+                "list system pods",
+                client -> Stream.of(SYSTEM, FLANNEL)
+                        .flatMap(new ReadinessReading(client)::unreadyPods)
+                        .toList());
+    }
+
+    @Override
     public List<String> unavailableApis() {
         return api.call("list APIServices", client -> new StuckObjects(client).apisThatMayReturn());
     }

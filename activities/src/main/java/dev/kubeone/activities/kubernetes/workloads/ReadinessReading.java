@@ -1,6 +1,8 @@
 package dev.kubeone.activities.kubernetes.workloads;
 
+import dev.kubeone.activities.kubernetes.api.Pages;
 import dev.kubeone.activities.kubernetes.pods.PodDiagnosis;
+import dev.kubeone.activities.kubernetes.pods.ProbePods;
 import dev.kubeone.steps.kubernetes.pods.Readiness;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -13,11 +15,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads whether a workload has rolled out, as "kubectl rollout status" does, and why not. */
 record ReadinessReading(KubernetesClient client) {
     private static final String ON_DELETE = "OnDelete";
+    private static final Set<String> POD_OWNERS = Set.of("ReplicaSet", "DaemonSet");
 
     /** @param workload kind and name: "DaemonSet/canal" */
     Readiness of(String namespace, String workload) {
@@ -45,6 +50,19 @@ record ReadinessReading(KubernetesClient client) {
             default -> throw new IllegalArgumentException(workload + " is not a workload");
         };
         return readiness.orElseGet(() -> new Readiness(0, workload + " does not exist in " + namespace));
+    }
+
+    /** Describes the scheduled pods of Deployments and DaemonSets that are not ready, and that waiting may help. */
+    Stream<String> unreadyPods(String namespace) {
+        var silent = new SilentNodes(client).names();
+        return Pages.of(client.pods().inNamespace(namespace))
+                .filter(pod -> pod.getMetadata().getOwnerReferences().stream()
+                        .anyMatch(owner -> POD_OWNERS.contains(owner.getKind())))
+                .filter(pod -> !PodDiagnosis.ready(pod) && !ProbePods.ended(pod) && !pod.isMarkedForDeletion())
+                .filter(pod -> PodDiagnosis.nodeOf(pod)
+                        .filter(node -> !silent.contains(node))
+                        .isPresent())
+                .map(pod -> "pod " + namespace + "/" + PodDiagnosis.titled(pod) + " is not ready");
     }
 
     private Readiness deployment(Deployment found) {

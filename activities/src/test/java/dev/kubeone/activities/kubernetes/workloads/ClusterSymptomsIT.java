@@ -129,6 +129,40 @@ class ClusterSymptomsIT {
     }
 
     @Test
+    void onlyUnreadyPodsOfWorkloadsOnReportingNodesAreWorthWaitingFor() {
+        client.resource(yaml("{metadata: {name: recovering}}", Namespace.class)).create();
+        var node = client.resource(
+                yaml("{metadata: {name: down}, status: {conditions: [{type: Ready, status: Unknown}]}}", Node.class));
+        node.create();
+        ownedPod("crashing", "DaemonSet", "up", ENDED);
+        ownedPod("starting", "ReplicaSet", "up", "{phase: Running}");
+        ownedPod("ready", "ReplicaSet", "up", "{conditions: [{type: Ready, status: 'True'}]}");
+        ownedPod("evicted", "ReplicaSet", "up", "{phase: Failed}");
+        ownedPod("batch", "Job", "up", "{phase: Running}");
+        ownedPod("stranded", "DaemonSet", "down", "{phase: Running}");
+
+        var unready = new ReadinessReading(client).unreadyPods("recovering").toList();
+
+        node.delete();
+        client.pods().inNamespace("recovering").withGracePeriod(0).delete();
+        assertThat(unready)
+                .containsExactly(
+                        "pod recovering/crashing on up is not ready", "pod recovering/starting on up is not ready");
+    }
+
+    private static void ownedPod(String name, String owner, String node, String status) {
+        var pod = client.resource(yaml(
+                        "{metadata: {name: " + name
+                                + ", namespace: recovering, ownerReferences: [{apiVersion: apps/v1, kind: "
+                                + owner + ", name: own, uid: own-1}]}, spec: {nodeName: " + node
+                                + ", containers: [{name: main, image: x}]}}",
+                        Pod.class))
+                .create();
+        pod.setStatus(yaml(status, PodStatus.class));
+        client.resource(pod).updateStatus();
+    }
+
+    @Test
     void anApiThatNobodyServesIsTold() {
         client.resource(yaml(
                         "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.gone.example.com},"

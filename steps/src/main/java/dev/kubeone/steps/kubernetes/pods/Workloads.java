@@ -26,6 +26,9 @@ public interface Workloads {
     /** The Deployments and DaemonSets in kube-system and in the namespace of the pod network. */
     List<Workload> ofSystem();
 
+    /** Describes the scheduled pods of {@link #ofSystem} that are not ready, except on nodes whose kubelet has stopped reporting. */
+    List<String> unreadySystemPods();
+
     /** Describes the APIServices that are unavailable now. One without a Service is omitted, because waiting does not help it. */
     List<String> unavailableApis();
 

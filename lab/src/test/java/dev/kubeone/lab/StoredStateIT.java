@@ -25,7 +25,8 @@ class StoredStateIT {
         "6803070, false, 10, DRIFT_FOUND",
         "2f2b66ef, true, 0, NOTHING_TO_DO",
         "c6061f34, true, 0, NOTHING_TO_DO",
-        "411cd5c2, true, 0, NOTHING_TO_DO"
+        "411cd5c2, true, 0, NOTHING_TO_DO",
+        "9264df33, true, 0, NOTHING_TO_DO"
     })
     void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed, int code, String firing)
             throws IOException {

@@ -1,5 +1,6 @@
 package dev.kubeone.simulation;
 
+import dev.kubeone.catalog.releases.KubernetesVersion;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.facts.ApiFacts;
@@ -10,6 +11,7 @@ import dev.kubeone.simulation.ClusterRecord.NodeSettings;
 import dev.kubeone.simulation.HostModel.Membership;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,11 +104,16 @@ final class ClusterModel {
                 .build();
     }
 
+    /** Returns the control plane with the newest version that has been a member the longest. */
     Member first(List<Member> members) {
         return members.stream()
-                .filter(member -> member.membership().first())
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the cluster " + name + " was never initialized"));
+                .filter(member -> member.model().controlPlane())
+                .max(Comparator.comparing((Member member) -> KubernetesVersion.parse(
+                                        member.model().controlPlaneVersion())
+                                .orElseThrow())
+                        .thenComparingLong(member -> -member.membership().sinceMs()))
+                .orElseThrow(() -> ClusterStore.refused(
+                        "reach the Kubernetes API", "the cluster " + name + " has no control plane"));
     }
 
     Optional<Member> node(String node) {

@@ -48,10 +48,9 @@ final class HostModel {
     /**
      * A host's membership in a cluster.
      *
-     * @param first whether this host initialized the cluster
      * @param sinceMs the join time in epoch milliseconds
      */
-    record Membership(String cluster, KubeadmDocuments config, boolean first, long sinceMs) {}
+    record Membership(String cluster, KubeadmDocuments config, long sinceMs) {}
 
     private HostModel(Identity identity) {
         this.identity = identity;
@@ -238,20 +237,13 @@ final class HostModel {
         return entry.variable("KUBERNETES_VERSION");
     }
 
-    void initialise(LedgerEntry entry) {
-        become(entry, true);
-    }
-
+    /** The effect of kubeadm init and of kubeadm join. */
     void join(LedgerEntry entry) {
-        become(entry, false);
-    }
-
-    private void become(LedgerEntry entry, boolean first) {
         if (membership == null) {
             var config = KubeadmDocuments.of(entry.environment());
             awaitsCloud = config.awaitsCloud();
             movedTo = "";
-            membership = new Membership(entry.scope(), config, first, entry.endsAtMs());
+            membership = new Membership(entry.scope(), config, entry.endsAtMs());
         }
         halfMade = false;
         controlPlane = controlPlane() ? kubeadm : "";

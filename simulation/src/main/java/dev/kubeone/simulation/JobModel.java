@@ -81,7 +81,7 @@ record JobModel(
                             "[wait-control-plane] Waiting for the kubelet to boot up the control plane",
                             "[addons] Applied essential addon: CoreDNS",
                             "kubeone: changed control plane initialized"),
-                    HostModel::initialise),
+                    HostModel::join),
             "JoinControlPlane",
             new JobModel(
                     Duration.ofSeconds(16),
@@ -278,6 +278,7 @@ record JobModel(
                         environment -> List.of("kubeone: changed packages installed"),
                         HostModel::installUpdates));
         BY_NAME.put("RebootHost", unmodeled(45, "rebooted"));
+        BY_NAME.put("ConfigureFirewall", unmodeled(1, "firewall rules"));
         BY_NAME.put("CheckBoot", unmodeled(1, "nothing"));
         BY_NAME.put("RunHook", unmodeled(1, "the hook succeeded"));
         BY_NAME.put("PrepareRestore", unmodeled(2, "snapshot restored"));
@@ -340,8 +341,8 @@ record JobModel(
                         HostModel::removeFiles));
         BY_NAME.put("ProtectEtcd", unmodeled(35, "etcd configured"));
         BY_NAME.put("DefragmentMember", unmodeled(2, "etcd defragmented"));
-        BY_NAME.put("KubeadmUpgradeApply", kubeadmUpgrade(Duration.ofSeconds(75)));
-        BY_NAME.put("KubeadmUpgradeNode", kubeadmUpgrade(Duration.ofSeconds(60)));
+        BY_NAME.put("KubeadmUpgradeApply", kubeadmUpgrade(Duration.ofSeconds(75), JobPreconditions::cannotUpgrade));
+        BY_NAME.put("KubeadmUpgradeNode", kubeadmUpgrade(Duration.ofSeconds(60), JobPreconditions::cannotUpgradeNode));
         BY_NAME.put(
                 "UpgradeKubelet",
                 new JobModel(
@@ -360,10 +361,10 @@ record JobModel(
                 NOTHING);
     }
 
-    private static JobModel kubeadmUpgrade(Duration duration) {
+    private static JobModel kubeadmUpgrade(Duration duration, Function<JobPreconditions, Optional<String>> obstacle) {
         return new JobModel(
                 duration,
-                JobPreconditions::cannotUpgrade,
+                obstacle,
                 environment -> List.of(
                         "[upgrade/preflight] Running preflight checks",
                         "[upgrade/staticpods] Component \"etcd\" upgraded successfully!",

@@ -36,7 +36,7 @@ record JobPreconditions(
     }
 
     /**
-     * kubeadm upgrades from the previous minor release to its own, starting with the first control plane, and accepts
+     * kubeadm upgrades from the previous minor release to its own, and accepts
      * kubelets up to three minor releases older.
      */
     Optional<String> cannotUpgrade() {
@@ -45,21 +45,25 @@ record JobPreconditions(
             return failed("kubeadm is " + model.kubeadm(), "install " + target);
         }
         var members = cluster.members();
-        var first = cluster.first(members);
-        if (minor(target) - minor(first.model().controlPlaneVersion()) > 1) {
+        if (minor(target) - minor(cluster.first(members).model().controlPlaneVersion()) > 1) {
             return Optional.of("[upgrade/version] FATAL: the version to upgrade to skips a minor release");
         }
-        var tooOld = members.stream()
-                .filter(member -> minor(target) - minor(member.model().kubelet()) > 3)
-                .findFirst();
-        if (tooOld.isPresent()) {
-            return Optional.of("[upgrade/version] FATAL: there are kubelets that are too old: "
-                    + tooOld.get().model().kubelet());
-        }
-        return first.host().key().equals(host.key())
-                        || first.model().controlPlaneVersion().equals(target)
-                ? Optional.empty()
-                : failed("the first control plane is not upgraded yet", "upgrade it first");
+        return members.stream()
+                .map(member -> member.model().kubelet())
+                .filter(kubelet -> minor(target) - minor(kubelet) > 3)
+                .findFirst()
+                .map(kubelet -> "[upgrade/version] FATAL: there are kubelets that are too old: " + kubelet);
+    }
+
+    /** The other nodes follow the first control plane. */
+    Optional<String> cannotUpgradeNode() {
+        return cannotUpgrade()
+                .or(() -> cluster.first(cluster.members())
+                                .model()
+                                .controlPlaneVersion()
+                                .equals(variable("KUBERNETES_VERSION"))
+                        ? Optional.empty()
+                        : failed("the first control plane is not upgraded yet", "upgrade it first"));
     }
 
     /** A kubelet is never newer than any API server. */

@@ -7,6 +7,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.runtime.ContainerdVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.function.Supplier;
 
 /** Simulates the short commands that run on a host outside jobs. */
 final class SimulatedCommand {
@@ -50,12 +51,9 @@ final class SimulatedCommand {
             case "etcd-request" -> success("{}");
             case "component-health" -> success("kube-apiserver ok\nkube-controller-manager ok\nkube-scheduler ok\n");
             case "policy-probe" -> success(policyBlocks() ? "silent" : "responds");
-            case "etcd-snapshot" -> success(SimulatedSnapshot.taken(revision()));
+            case "etcd-snapshot" -> onMember(() -> SimulatedSnapshot.taken(revision()));
             case "read-snapshot" -> success(SimulatedSnapshot.content(revision()));
-            case "member-revision" ->
-                host.model().controlPlane()
-                        ? success(revision() + "\n")
-                        : failed("curl: (7) Failed to connect to 127.0.0.1 port 2379");
+            case "member-revision" -> onMember(() -> revision() + "\n");
             case "read-backup-files" ->
                 success(SimulatedBackup.files(
                         command.environment(),
@@ -80,6 +78,12 @@ final class SimulatedCommand {
                         "this operation is not simulated",
                         "try it on real hosts, such as those of ./quickstart --real");
         };
+    }
+
+    private CommandResult onMember(Supplier<String> output) {
+        return host.model().controlPlane()
+                ? success(output.get())
+                : failed("curl: (7) Failed to connect to 127.0.0.1 port 2379");
     }
 
     /** Removing the last host also removes the API state, as it would with etcd. */

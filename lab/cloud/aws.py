@@ -3,7 +3,7 @@
 Usage:  aws.py ADDRESS PORT   serves plain HTTP and DNS until it is stopped, and then removes its hosts
 Inputs: as in lab/lib/settings.sh. The instance named CLUSTER-cp-1 is the host <LAB_PREFIX>cp-1.
 
-For tests, GET /lab describes the account, and DELETE /lab/INSTANCE terminates an instance.
+For tests, GET /lab describes the account, DELETE /lab/INSTANCE terminates an instance, and POST /lab publishes a new image.
 """
 
 import base64
@@ -100,6 +100,7 @@ def inventory() -> dict[str, Any]:
         "instances": {
             instance.id: {
                 "host": host_name(instance),
+                "image": instance.image_id,
                 "hopLimit": instance.metadata_options.http_put_response_hop_limit,
                 "policies": [name for role in profiles[instance.id].iam_instance_profile.roles for name in role.policies],
             }
@@ -120,6 +121,8 @@ def application(environ: dict[str, Any], start_response: Any) -> Any:
         elif request.path.startswith("/lab"):
             if request.method == "DELETE":
                 account.EC2.terminate_instances([request.path.removeprefix("/lab/")])
+            elif request.method == "POST":
+                account.publish_image()
             handler = Response(json.dumps(inventory()))
         return handler(environ, start_response)
 

@@ -1,5 +1,6 @@
 """Adapts moto: it assigns only lab addresses, and has the parts of a new AWS account that clusters need."""
 
+import itertools
 from typing import Any
 
 from moto.core import DEFAULT_ACCOUNT_ID
@@ -21,6 +22,7 @@ EC2 = ec2_backends[DEFAULT_ACCOUNT_ID][REGION]
 CLASSIC_BALANCERS = elb_backends[DEFAULT_ACCOUNT_ID][REGION]
 BALANCERS = elbv2_backends[DEFAULT_ACCOUNT_ID][REGION]
 BALANCER_ADDRESS = ADDRESSES[0]
+BUILDS = itertools.count(1)
 
 
 def after(owner: Any, method: str, action: Any) -> None:
@@ -76,10 +78,16 @@ def add_default_resources() -> None:
     EC2.attach_internet_gateway(gateway.id, EC2.default_vpc.id)
     for table in EC2.describe_route_tables():
         EC2.create_route(table.id, "0.0.0.0/0", gateway_id=gateway.id)
+    publish_image()
+
+
+def publish_image() -> None:
+    """Adds a build of Ubuntu's image that is newer than all others."""
+    build = next(BUILDS)
     image = Ami(
         EC2,
-        "ami-0123456789abcdef0",
-        name="ubuntu/images/hvm-ssd-gp3/ubuntu-noble-24.04-amd64-server-lab",
+        f"ami-0123456789abc{build:04x}",
+        name=f"ubuntu/images/hvm-ssd-gp3/ubuntu-noble-24.04-amd64-server-lab{build}",
         owner_id="099720109477",
         public=True,
         architecture="x86_64",

@@ -19,6 +19,14 @@ locals {
   zones     = sort(setintersection(keys(local.subnet_of), values(data.aws_ec2_instance_type_offerings.zones)[*].locations...))
   subnets   = [for zone in local.zones : local.subnet_of[zone]]
 
+  control_planes = {
+    for pair in setproduct(var.control_plane_generations, range(var.control_plane_count)) :
+    "${pair[0]}-${pair[1] + 1}" => { generation = pair[0], index = pair[1] }
+  }
+
+  # Only these are in the outputs. Those of other generations stay behind the load balancer until you delete them.
+  current = [for n in range(var.control_plane_count) : aws_instance.control_plane["${max(var.control_plane_generations...)}-${n + 1}"]]
+
   tags = {
     "kubernetes.io/cluster/${var.cluster_name}" = "shared"
   }
@@ -148,14 +156,14 @@ resource "aws_iam_instance_profile" "node" {
 }
 
 resource "aws_instance" "control_plane" {
-  count = var.control_plane_count
+  for_each = local.control_planes
 
   ami                         = data.aws_ami.ubuntu.id
   instance_type               = var.control_plane_type
   iam_instance_profile        = aws_iam_instance_profile.node["control-plane"].name
   key_name                    = aws_key_pair.operator.key_name
   vpc_security_group_ids      = [aws_security_group.nodes.id]
-  subnet_id                   = local.subnets[count.index % length(local.subnets)]
+  subnet_id                   = local.subnets[each.value.index % length(local.subnets)]
   associate_public_ip_address = true
 
   # The EBS controller reads the instance profile from the pod network, which is up to three hops away.
@@ -171,9 +179,9 @@ resource "aws_instance" "control_plane" {
     encrypted   = true
   }
 
-  tags = merge(local.tags, { Name = "${var.cluster_name}-cp-${count.index + 1}" })
+  tags = merge(local.tags, { Name = "${var.cluster_name}-cp-${trimprefix(each.key, "1-")}" })
 
-  # A change of these would replace all control planes at once.
+  # A change of these would replace all control planes at once. A new generation gets the newest image.
   lifecycle {
     ignore_changes = [ami, subnet_id]
   }
@@ -215,10 +223,10 @@ resource "aws_lb_target_group" "api" {
 }
 
 resource "aws_lb_target_group_attachment" "api" {
-  count = var.control_plane_count
+  for_each = local.control_planes
 
   target_group_arn = aws_lb_target_group.api.arn
-  target_id        = aws_instance.control_plane[count.index].id
+  target_id        = aws_instance.control_plane[each.key].id
 }
 
 resource "aws_lb_listener" "api" {

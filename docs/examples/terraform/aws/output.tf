@@ -14,9 +14,9 @@ output "kubeone_hosts" {
     control_plane = {
       cluster_name         = var.cluster_name
       cloud_provider       = "aws"
-      public_address       = aws_instance.control_plane[*].public_ip
-      private_address      = aws_instance.control_plane[*].private_ip
-      hostnames            = aws_instance.control_plane[*].private_dns
+      public_address       = local.current[*].public_ip
+      private_address      = local.current[*].private_ip
+      hostnames            = local.current[*].private_dns
       operating_system     = "ubuntu"
       ssh_user             = var.ssh_user
       ssh_port             = var.ssh_port

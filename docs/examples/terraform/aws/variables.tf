@@ -14,8 +14,19 @@ variable "control_plane_count" {
   default     = 3
 
   validation {
-    condition     = var.control_plane_count % 2 == 1
-    error_message = "An odd number is needed."
+    condition     = contains([1, 3, 5, 7], var.control_plane_count)
+    error_message = "An odd number up to 7 is needed."
+  }
+}
+
+variable "control_plane_generations" {
+  description = "Sets of control planes that exist; the cluster belongs on the highest. To replace it, go from [1] to [1, 2] to [2]"
+  type        = list(number)
+  default     = [1]
+
+  validation {
+    condition     = length(var.control_plane_generations) > 0 && length(distinct(var.control_plane_generations)) == length(var.control_plane_generations)
+    error_message = "At least one number is needed, and none twice."
   }
 }
 

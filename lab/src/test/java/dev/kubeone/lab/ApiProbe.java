@@ -191,6 +191,16 @@ public final class ApiProbe implements AutoCloseable {
         return bad().stream().filter(each -> !each.problem().equals("slow")).toList();
     }
 
+    /** Like {@link #failed}, without the writes that were in flight when etcd's leadership moved, which etcd may drop. */
+    public List<Bad> failedExceptAt(List<Instant> elections) {
+        return failed().stream()
+                .filter(each -> !each.what().equals("write")
+                        || elections.stream()
+                                .noneMatch(time -> !each.sent().isAfter(time)
+                                        && each.sent().plusMillis(each.tookMs()).isAfter(time)))
+                .toList();
+    }
+
     /** Describes the requests so far, for a test's output. */
     public String summary() {
         return failed().size() + " of " + sent + " requests failed, " + (bad.size() - failed().size())

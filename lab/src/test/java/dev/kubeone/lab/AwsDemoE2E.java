@@ -36,6 +36,7 @@ class AwsDemoE2E {
     private static LabCluster cluster;
     private static EmulatedAws aws;
     private static Path module;
+    private static String controlPlane;
 
     @BeforeAll
     static void account() {
@@ -44,6 +45,7 @@ class AwsDemoE2E {
         aws = new EmulatedAws(hosts);
         hosts.lab("down");
         cluster = new LabCluster(hosts, EmulatedAws.CREDENTIALS);
+        controlPlane = hosts.controlPlane(1);
         module = cluster.folder().resolve("demo");
     }
 
@@ -169,6 +171,60 @@ class AwsDemoE2E {
 
     @Test
     @Order(7)
+    void aStateWithoutGenerationsKeepsItsInstances() {
+        var before = aws.instances("cp-");
+        for (var resource : List.of("aws_instance.control_plane", "aws_lb_target_group_attachment.api")) {
+            for (var index = 0; index < 3; index++) {
+                tofu("state", "mv", resource + "[\"1-" + (index + 1) + "\"]", resource + "[" + index + "]");
+            }
+        }
+
+        assertThat(tofu("apply", "-auto-approve")).contains("has moved to", "0 added, 0 changed, 0 destroyed");
+        assertThat(aws.instances("cp-")).isEqualTo(before);
+    }
+
+    @Test
+    @Order(8)
+    void aNewImageReplacesTheControlPlanes() throws IOException {
+        var old = aws.instances("cp-");
+        var oldImage = image(old.get(0));
+        aws.publishImage();
+
+        generations("[1, 2]");
+        assertThat(aws.instances("cp-")).hasSize(6).containsAll(old);
+        try (var probe = new ApiProbe(cluster.hosts(), 2, URI.create("https://" + aws.balancerAddress() + ":6443"))) {
+            finish(start("apply", "--remove-hosts", "-y", "--accept-new-host-keys"))
+                    .mustSucceed();
+            controlPlane = cluster.hosts().controlPlane(2) + "-1";
+            System.out.println(probe.summary());
+            assertThat(probe.failedExceptAt(cluster.hosts().etcdElections(controlPlane)))
+                    .as(cluster.hosts().balancerLog())
+                    .isEmpty();
+        }
+        generations("[2]");
+
+        assertThat(aws.instances("cp-"))
+                .hasSize(3)
+                .doesNotContainAnyElementsOf(old)
+                .noneMatch(id -> image(id).equals(oldImage));
+        Awaitility.await("the load balancer")
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> cluster.hosts().soon(controlPlane, ChangingCluster.KUBECTL + "get --raw /readyz"));
+        assertNodesAreTheInstances(NEW);
+        finish(start("drift")).mustSucceed();
+    }
+
+    private static void generations(String list) throws IOException {
+        Files.writeString(module.resolve("generations.auto.tfvars"), "control_plane_generations = " + list + "\n");
+        tofu("apply", "-auto-approve");
+    }
+
+    private static String image(String instance) {
+        return aws.inventory().requiredAt("/instances/" + instance + "/image").asText();
+    }
+
+    @Test
+    @Order(9)
     void aResetAndADestroyLeaveNothing() {
         finish(start("start-reset", "-y", "--remove-lb-services")).mustSucceed();
         assertThat(aws.instances("pool1")).isEmpty();
@@ -205,7 +261,7 @@ class AwsDemoE2E {
                         node.matches("aws:///(us-east-1[abc])/i-\\w+ ip-\\S+[.]ec2[.]internal v" + version + " \\1"))
                 .extracting(node -> node.replaceFirst(".*/(i-\\w+) .*", "$1"))
                 .hasSameElementsAs(aws.instances(""));
-        assertThat(cluster.nodes()).allMatch(node -> node.endsWith(" Ready"));
+        assertThat(kubectl("get nodes --no-headers | awk '{print $2}'").lines()).containsOnly("Ready");
     }
 
     private static int rulesOfNodes() {
@@ -239,6 +295,6 @@ class AwsDemoE2E {
     }
 
     private static String onControlPlane(String command) {
-        return cluster.hosts().onHost(cluster.hosts().controlPlane(1), command);
+        return cluster.hosts().onHost(controlPlane, command);
     }
 }

@@ -1,11 +1,9 @@
 package dev.kubeone.lab;
 
 import static dev.kubeone.lab.SimulatedSite.CLUSTER;
-import static dev.kubeone.lab.SimulatedSite.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.client.run.BackupRequests;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.backup.BackupRequest;
@@ -95,7 +93,7 @@ class BackupCommandsIT {
         site.setVersion("1.34.3");
         site.client("apply", "-y").mustSucceed();
 
-        assertThat(fire().at("/lastOutcome").asText()).isEqualTo("DONE");
+        assertThat(site.fireBackup().at("/lastOutcome").asText()).isEqualTo("DONE");
         site.client("backup", "download", "latest", "scheduled.age").mustSucceed();
         assertThat(site.client("backup", "inspect", "scheduled.age", "--print-manifest")
                         .mustSucceed()
@@ -115,7 +113,7 @@ class BackupCommandsIT {
                                 .getStartWorkflowBuilder()
                                 .setInput(input)));
 
-        assertThat(fire().at("/lastMessage").asText()).contains("the backup schedule was modified");
+        assertThat(site.fireBackup().at("/lastMessage").asText()).contains("the backup schedule was modified");
         site.client("backup", "schedule", "delete").mustSucceed();
         assertFails(site.client("backup", "schedule", "describe"), 2, "has no backup schedule");
     }
@@ -153,16 +151,6 @@ class BackupCommandsIT {
                         .hasMessageContaining("is a bare snapshot");
             }
         }
-    }
-
-    private JsonNode fire() throws IOException {
-        var before = site.json("backup", "schedule", "describe").at("/lastAtMs").asLong();
-        site.client("backup", "schedule", "trigger").mustSucceed();
-        return patiently("the firing")
-                .until(
-                        () -> site.json("backup", "schedule", "describe"),
-                        view -> view.at("/lastAtMs").asLong() > before
-                                && !view.at("/lastOutcome").asText().equals("RUNNING"));
     }
 
     private static void assertFails(Program.Ended ended, int code, String text) {

@@ -72,6 +72,11 @@ final class EmulatedAws implements AutoCloseable {
                 .toList();
     }
 
+    void publishImage() {
+        Program.run(Map.of(), "curl", "-fsS", "--noproxy", "*", "-X", "POST", api + "/lab")
+                .mustSucceed();
+    }
+
     void terminate(String instance) {
         Program.run(Map.of(), "curl", "-fsS", "--noproxy", "*", "-X", "DELETE", api + "/lab/" + instance)
                 .mustSucceed();

@@ -25,9 +25,14 @@ public final class Invariants implements AutoCloseable {
 
     /** Continues with the current control planes and credentials. */
     public void reconnect() {
+        follow(cluster.controlPlanes);
+    }
+
+    /** Continues through these hosts, whenever they have an API server. The first one has the credentials. */
+    public void follow(List<String> controlPlanes) {
         ledger.follow(
-                ApiProbe.adminTls(lab.hosts(), cluster.controlPlanes.get(0)),
-                cluster.controlPlanes.stream().map(cluster::addressOf).toList());
+                ApiProbe.adminTls(lab.hosts(), controlPlanes.get(0)),
+                controlPlanes.stream().map(cluster::addressOf).toList());
     }
 
     public GuardedWorkload.Api api() {

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -181,6 +182,16 @@ public final class LabHosts implements AutoCloseable {
     public String balancerLog() {
         return Program.run(Map.of(), "docker", "logs", "--timestamps", prefix + "lb")
                 .output();
+    }
+
+    /** Returns when the host's etcd member learned of a new leader. */
+    public List<Instant> etcdElections(String host) {
+        return onHost(
+                        host,
+                        "sed -n '/\\(elected\\|changed\\) leader/s/.*\"ts\":\"\\([^\"]*\\).*/\\1/p' /var/log/pods/kube-system_etcd-*/etcd/*.log")
+                .lines()
+                .map(Instant::parse)
+                .toList();
     }
 
     public JobJournal journal(String host) {

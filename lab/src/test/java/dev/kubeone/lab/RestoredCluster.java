@@ -21,7 +21,16 @@ public final class RestoredCluster {
     private final LabHosts hosts;
     private final Path manifest;
 
+    private final String controlPlane;
+    private final String worker;
+
     public RestoredCluster(LabCluster cluster, Path manifest) {
+        this(cluster, manifest, cluster.hosts().controlPlane(1), cluster.hosts().worker(1));
+    }
+
+    public RestoredCluster(LabCluster cluster, Path manifest, String controlPlane, String worker) {
+        this.controlPlane = controlPlane;
+        this.worker = worker;
         this.cluster = cluster;
         this.hosts = cluster.hosts();
         this.manifest = manifest;
@@ -34,7 +43,7 @@ public final class RestoredCluster {
     }
 
     public String kubectl(String arguments) {
-        return kubectl(hosts.controlPlane(1), arguments);
+        return kubectl(controlPlane, arguments);
     }
 
     public String kubectl(String host, String arguments) {
@@ -57,17 +66,17 @@ public final class RestoredCluster {
         kubectl("create configmap after");
         kubectl(
                 "run ghost --image=docker.io/library/busybox:1.35 --grace-period=1 --overrides='{\"spec\": {\"nodeName\": \""
-                        + hosts.worker(1) + "\"}}' -- sleep 86399");
+                        + worker + "\"}}' -- sleep 86399");
         Awaitility.await("the pod to run").atMost(Duration.ofMinutes(2)).until(this::ghostRuns);
     }
 
     private boolean ghostRuns() {
-        return hosts.tryOnHost(hosts.worker(1), "pgrep -fx 'sleep 86399'").code() == 0;
+        return hosts.tryOnHost(worker, "pgrep -fx 'sleep 86399'").code() == 0;
     }
 
     /** Asserts that {@link #diverge} was undone, in the API and on the worker. */
     public void assertRestored() {
-        assertData(hosts.controlPlane(1));
+        assertData(controlPlane);
         assertThat(kubectl("get configmap/after pod/ghost --ignore-not-found")).isEmpty();
         Awaitility.await("the ghost pod to be stopped")
                 .atMost(Duration.ofSeconds(90))

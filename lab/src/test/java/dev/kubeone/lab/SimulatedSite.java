@@ -95,6 +95,10 @@ final class SimulatedSite implements AutoCloseable {
         users.write("kubeone.yaml", MANIFEST.formatted(version));
     }
 
+    void setManifest(String text) {
+        users.write("kubeone.yaml", text);
+    }
+
     void addAddon(String name) {
         users.write(
                 "addons/" + name + ".yaml",
@@ -103,7 +107,11 @@ final class SimulatedSite implements AutoCloseable {
 
     /** @param yaml the faults to inject on the cluster's host; "" for none */
     void setFault(String yaml) {
-        users.write("worker/kubeone/simulated/faults/cp-1.yaml", yaml);
+        setFault("cp-1", yaml);
+    }
+
+    void setFault(String host, String yaml) {
+        users.write("worker/kubeone/simulated/faults/" + host + ".yaml", yaml);
     }
 
     /** Runs the client as the owner. */
@@ -180,6 +188,17 @@ final class SimulatedSite implements AutoCloseable {
                 .until(() -> schedule().info(), info -> info.getActionCount() > before)
                 .getRecentActionsList();
         awaitClosed(actions.get(actions.size() - 1).getStartWorkflowResult().getWorkflowId());
+    }
+
+    /** Triggers the backup schedule, and returns its description after that firing. */
+    JsonNode fireBackup() throws IOException {
+        var before = json("backup", "schedule", "describe").at("/lastAtMs").asLong();
+        client("backup", "schedule", "trigger").mustSucceed();
+        return patiently("the firing")
+                .until(
+                        () -> json("backup", "schedule", "describe"),
+                        view -> view.at("/lastAtMs").asLong() > before
+                                && !view.at("/lastOutcome").asText().equals("RUNNING"));
     }
 
     /** Waits for the cluster's latest run to finish. */

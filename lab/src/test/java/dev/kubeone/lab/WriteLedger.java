@@ -37,7 +37,7 @@ final class WriteLedger implements AutoCloseable {
     /** Less than a restore adds to the revision, and more than is written during one. */
     private static final long BEFORE_BUMP = 100_000;
 
-    private static final int MOST_SERVERS = 3;
+    private static final int MOST_SERVERS = 6;
 
     /** A rotation rewrites every Secret, so most writes are ConfigMaps. */
     private static final int WRITES_PER_SECRET = 25;

@@ -130,7 +130,7 @@ class CanceledUpgradeTest {
     }
 
     /** Installs the package without the checks of an upgrade. */
-    private static PlannedStep byHand(PlannedStep upgrade, String version) {
+    static PlannedStep byHand(PlannedStep upgrade, String version) {
         var inputs = new HashMap<>(upgrade.inputs());
         inputs.put("KUBERNETES_VERSION", version);
         return upgrade.toBuilder().name("RestorePackages").inputs(inputs).build();

@@ -33,6 +33,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -79,6 +81,20 @@ public final class ExampleCluster {
                 .staticWorkers(new StaticWorkers(moved(one.staticWorkers().hosts(), prefix)))
                 .apiEndpoint(new ApiEndpoint(prefix + 1, 6443, List.of()))
                 .build();
+    }
+
+    /** Returns the manifest with other machines in place of these hosts. "cp-1" becomes "new-cp-1". */
+    public static KubeOneCluster replacing(KubeOneCluster manifest, Predicate<String> which) {
+        UnaryOperator<List<HostConfig>> replaced = hosts -> hosts.stream()
+                .map(host -> which.test(host.hostname())
+                        ? moved(List.of(host), "198.51.100.").get(0).toBuilder()
+                                .hostname("new-" + host.hostname())
+                                .build()
+                        : host)
+                .toList();
+        return manifest.withHosts(
+                ControlPlane.of(replaced.apply(manifest.controlPlane().hosts())),
+                new StaticWorkers(replaced.apply(manifest.staticWorkers().hosts())));
     }
 
     private static List<HostConfig> moved(List<HostConfig> hosts, String prefix) {

@@ -9,6 +9,9 @@ import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
+import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.facts.UnlistedNodes;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
@@ -24,6 +27,9 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepClock;
@@ -34,11 +40,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Verifies the steps of a plan in order on simulated hosts. Each step must complete when it is retried after its job
@@ -61,10 +71,47 @@ final class StepHarness {
     private final Path folder;
     private final SimulatedWorld world;
     private int runs = 1;
+    private List<HostConfig> formerHosts = List.of();
+    private List<HostConfig> formerControlPlanes = List.of();
+
+    /** The hosts that the last plan removes, and those of them that are still etcd members. */
+    private List<HostConfig> leaving = List.of();
+
+    private final Set<String> leavingMembers = new HashSet<>();
 
     StepHarness(Path folder) {
         this.folder = folder;
         this.world = new SimulatedWorld(folder, time, JobTimes.OF_MODELS);
+    }
+
+    /** Continues as if this were the manifest of the cluster's last successful run. */
+    StepHarness after(KubeOneCluster previous) {
+        formerHosts = previous.hosts();
+        formerControlPlanes = previous.controlPlane().hosts();
+        return this;
+    }
+
+    /** Returns an independent harness with the same hosts and cluster, a few seconds later, when a next command can start. */
+    StepHarness copy(Path to) throws IOException {
+        try (var files = Files.walk(folder)) {
+            for (var file : files.toList()) {
+                Files.copy(file, to.resolve(folder.relativize(file)));
+            }
+        }
+        var copy = new StepHarness(to);
+        copy.time.pause(Duration.between(copy.time.now(), time.now()).plusSeconds(5));
+        copy.runs = runs;
+        copy.formerHosts = formerHosts;
+        copy.formerControlPlanes = formerControlPlanes;
+        return copy;
+    }
+
+    /** Returns the names of the nodes that are control planes. */
+    List<String> etcdMembers(String cluster) {
+        return world.cluster(cluster).members().stream()
+                .filter(member -> member.model().controlPlane())
+                .map(ClusterModel.Member::node)
+                .toList();
     }
 
     /** Returns the names of all verified steps. */
@@ -149,29 +196,72 @@ final class StepHarness {
         return plan(kind, manifest, RunOptions.NONE);
     }
 
-    Plan plan(RunKind kind, KubeOneCluster manifest, RunOptions options) {
-        var look = new ObservationActivitiesImpl(
+    private ObservationActivitiesImpl observation() {
+        return new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
                 new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time)),
                 SimulatedServices.of(world),
                 OsCatalog.shipped(),
                 Notices.NONE);
-        var hosts = manifest.hosts().stream()
+    }
+
+    private ClusterFacts facts(RunKind kind, KubeOneCluster manifest, RunOptions options) {
+        var look = observation();
+        Function<List<HostConfig>, List<HostFacts>> observe = configs -> configs.stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(manifest, hosts, kind, ExampleCluster.addons()));
-        return look.plan(
-                new PlanRequest(kind, manifest, ExampleCluster.addons(), new ClusterFacts(hosts, api), options));
+        var hosts = new ArrayList<>(observe.apply(manifest.hosts()));
+        var missing = formerControlPlanes.stream()
+                .filter(host -> !manifest.hasMachine(host))
+                .toList();
+        var added = manifest.hosts().stream()
+                .filter(host -> !formerHosts.isEmpty() && formerHosts.stream().noneMatch(host::sameMachine))
+                .map(HostConfig::displayName)
+                .toList();
+        var former = new FormerHosts(formerHosts, missing, added, observe.apply(missing));
+        var api = look.observeApi(new ApiRequest(
+                manifest, hosts, kind, ExampleCluster.addons(), false, false, former.serving(manifest.name())));
+        leaving = options.removeHosts()
+                ? new UnlistedNodes(manifest, new ClusterFacts(hosts, api, former)).hosts()
+                : List.of();
+        hosts.addAll(observe.apply(leaving));
+        return new ClusterFacts(hosts, api, former);
+    }
+
+    /** Plans with facts that simulated hosts cannot provide. */
+    Plan plan(RunKind kind, KubeOneCluster manifest, RunOptions options, Record inspected) {
+        var desired = new DesiredCluster(
+                manifest, SimulatedServices.of(world).components(), ExampleCluster.addons(), options);
+        return Planner.plan(
+                kind,
+                ClusterView.of(desired, facts(kind, manifest, options), OsCatalog.shipped())
+                        .inspecting(inspected));
+    }
+
+    Plan plan(RunKind kind, KubeOneCluster manifest, RunOptions options) {
+        var plan = observation()
+                .plan(new PlanRequest(
+                        kind, manifest, ExampleCluster.addons(), facts(kind, manifest, options), options));
+        leavingMembers.clear();
+        plan.steps()
+                .filter(step -> "remove".equals(step.inputs().get("ETCD_MEMBER")))
+                .forEach(step -> leavingMembers.add(step.host()));
+        return plan;
     }
 
     private StepResult run(KubeOneCluster manifest, PlannedStep step, String run, long fence) {
+        if (step.name().equals("ResetHost")) {
+            leavingMembers.remove(step.host());
+        }
+        var members = leaving.stream().filter(host -> leavingMembers.contains(host.displayName()));
         var input = StepInputBuilder.builder()
                 .cluster(manifest.name())
                 .runId(run)
                 .fence(fence)
                 .step(step)
                 .target(target(manifest, step))
-                .controlPlanes(manifest.controlPlane().hosts())
+                .controlPlanes(Stream.concat(manifest.controlPlane().hosts().stream(), members)
+                        .toList())
                 .workers(manifest.staticWorkers().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
@@ -181,8 +271,8 @@ final class StepHarness {
                 .run(new StepContext(input, services, new Skipping(time), observer::diagnose));
     }
 
-    private static HostConfig target(KubeOneCluster manifest, PlannedStep step) {
-        return manifest.hosts().stream()
+    private HostConfig target(KubeOneCluster manifest, PlannedStep step) {
+        return Stream.concat(manifest.hosts().stream(), leaving.stream())
                 .filter(host -> host.displayName().equals(step.host()))
                 .findFirst()
                 .orElseGet(manifest::leader);

@@ -2,9 +2,11 @@ package dev.kubeone.workflows;
 
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClosedPorts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.ConnectionsRequest;
 import dev.kubeone.model.messages.FindingsRequest;
@@ -168,6 +170,11 @@ public final class FakeWorld implements ObservationActivities {
     }
 
     // --- activities
+
+    @Override
+    public FormerHosts findFormerHosts(KubeOneCluster manifest) {
+        return FormerHosts.NONE;
+    }
 
     @Override
     public WorkerFacts observeWorker() {

@@ -3,6 +3,7 @@ package dev.kubeone.activities.observe;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
+import dev.kubeone.model.facts.SafetyFacts;
 import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.ApiRequest;
@@ -10,6 +11,7 @@ import dev.kubeone.model.plan.RunKind.Facts;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.observe.AddonDrift;
 import dev.kubeone.steps.observe.HostObserver;
+import dev.kubeone.steps.observe.SafetyObserver;
 import dev.kubeone.steps.step.Parallel;
 import dev.kubeone.steps.step.StepServices;
 import java.util.List;
@@ -57,9 +59,13 @@ record ClusterInspection(
     }
 
     private ApiFacts withSafety(ApiFacts found, List<HostConfig> holders) {
-        return request.needs(Facts.SAFETY)
-                ? found.with(observer.safety()
-                        .observe(api, facts.nodes(), holders, request.manifest().drain()))
+        if (request.needs(Facts.SAFETY)) {
+            return found.with(observer.safety()
+                    .observe(api, facts.nodes(), holders, request.manifest().drain()));
+        }
+        // A repair of drift can drain nodes, and then has workload gates.
+        return request.needs(Facts.OBJECTS) && !request.hosts().isEmpty()
+                ? found.with(SafetyFacts.ofWorkloads(SafetyObserver.unavailable(api)))
                 : found;
     }
 

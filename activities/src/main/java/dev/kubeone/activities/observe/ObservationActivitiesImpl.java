@@ -4,11 +4,13 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClosedPorts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.ConnectionsRequest;
 import dev.kubeone.model.messages.FindingsRequest;
@@ -39,6 +41,8 @@ import dev.kubeone.steps.sequence.ClusterFindings;
 import dev.kubeone.steps.step.StepServices;
 import dev.kubeone.workflows.contract.FailureCodec;
 import dev.kubeone.workflows.contract.ObservationActivities;
+import dev.kubeone.workflows.history.EarlierManifests;
+import io.temporal.activity.Activity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -102,13 +106,14 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
         var foreign = Ownership.isForeign(request.manifest().controlPlane().hosts().stream()
                 .flatMap(host -> facts(request, host))
                 .toList());
-        var holders = request.manifest().controlPlane().hosts().stream()
+        var own = request.manifest().controlPlane().hosts().stream()
                 .filter(host -> request.hosts().isEmpty()
                         || facts(request, host)
                                 .map(HostFacts::cluster)
                                 .anyMatch(cluster -> cluster.adminConf() && (cluster.complete() || foreign)))
                 .limit(request.hosts().isEmpty() ? 1 : Long.MAX_VALUE)
                 .toList();
+        var holders = own.isEmpty() ? request.formerControlPlanes() : own;
         // These runs expect the API to be down and do not need it, so they do not wait for its timeouts.
         var expectedDown = (request.kind().needs(Facts.BACKUP) || request.kind().needs(Facts.ETCD_DATA))
                 && request.hosts().stream().noneMatch(host -> host.cluster().apiHealthy());
@@ -148,6 +153,14 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
         return controlPlanes.stream()
                 .sorted(Comparator.comparing(host -> !healthy.contains(host.displayName())))
                 .toList();
+    }
+
+    @Override
+    public FormerHosts findFormerHosts(KubeOneCluster manifest) {
+        var context = Activity.getExecutionContext();
+        return new EarlierManifests(
+                        context.getWorkflowClient(), context.getInfo().getActivityTaskQueue())
+                .formerHosts(manifest);
     }
 
     @Override

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClosedPorts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.ConnectionsRequest;
 import dev.kubeone.model.messages.FindingsRequest;
@@ -92,6 +94,11 @@ class ObservationHeartbeatsTest {
         public ApiFacts observeApi(ApiRequest request) {
             var says = awaited(beaten, WITHIN_SECONDS) ? "beaten" : "silent";
             return ApiFacts.NONE.toBuilder().problem(says).build();
+        }
+
+        @Override
+        public FormerHosts findFormerHosts(KubeOneCluster manifest) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

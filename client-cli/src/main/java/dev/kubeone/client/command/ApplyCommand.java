@@ -21,12 +21,20 @@ import picocli.CommandLine.Option;
         },
         footer = {"", "Example:", "  kubeone-client apply -m kubeone.yaml"})
 final class ApplyCommand extends ConvergeCommand {
+
+    /** The options of {@code apply --remove-hosts}, for the commands that preview it. */
+    static final RunOptions REMOVING_HOSTS = RunOptions.of(new RunKind.ApplyOptions(FixOption.all(), true));
+
     @Mixin
     private FixOption fix;
 
+    @Mixin
+    private ApproveEachOption approveEach;
+
     @Option(
             names = "--remove-hosts",
-            description = "Remove hosts that are no longer in the manifest from the cluster, and reset them.")
+            description =
+                    "Remove hosts that are no longer in the manifest from the cluster, and reset them. New hosts join first, so this replaces any or all hosts.")
     private boolean removeHosts;
 
     @Option(
@@ -86,6 +94,8 @@ final class ApplyCommand extends ConvergeCommand {
         var adoptKubeOne = root().dialect() == Dialect.KUBEONE;
         return adopt
                 ? RunOptions.NONE
-                : super.options().and(new RunKind.ApplyOptions(fix.kinds("all"), removeHosts, adoptKubeOne));
+                : super.options()
+                        .and(new RunKind.ApplyOptions(fix.kinds("all"), removeHosts, adoptKubeOne))
+                        .and(new RunKind.UpgradeOptions(approveEach.each()));
     }
 }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The {@code --approve-each} flag, which selects the parts of an upgrade that require separate approval. */
+/** The {@code --approve-each} flag, which selects the parts of a run that require separate approval. */
 final class ApproveEachOption {
     @Option(
             names = "--approve-each",

@@ -42,7 +42,9 @@ final class BackupTarget {
         try (var server = root.connect(Purpose.WORK)) {
             var found = loaded == null
                     ? new Kubeconfigs(server).manifestOf(name)
-                    : WorkerKeys.sealed(loaded, "", server, root.console()).manifest();
+                    : new Kubeconfigs(server)
+                            .reaching(WorkerKeys.sealed(loaded, "", server, root.console())
+                                    .manifest());
             hostKeys.confirm(found, server, root.console());
             return action.applyAsInt(found, server.at(found.site()));
         }

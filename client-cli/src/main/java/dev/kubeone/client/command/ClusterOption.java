@@ -1,6 +1,7 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.run.Kubeconfigs;
 import dev.kubeone.client.run.WorkerKeys;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.terraform.TerraformSource;
@@ -58,6 +59,11 @@ final class ClusterOption {
                                         loaded.manifest().name()))
                         : loaded)
                 .manifest();
+    }
+
+    /** Like {@link #forWorker}, and also reaches a cluster whose control planes the manifest replaces. */
+    static KubeOneCluster reaching(ManifestFile loaded, Server server, ConsoleContext console) {
+        return new Kubeconfigs(server).reaching(forWorker(loaded, server, console));
     }
 
     ManifestFile read(ConsoleContext console) {

@@ -6,6 +6,8 @@ import dev.kubeone.model.plan.DriftKind;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The {@code --fix} flag, which selects the kinds of drift to repair. */
@@ -31,15 +33,20 @@ final class FixOption {
         if (text.equals(NONE)) {
             return Set.of();
         }
-        var found = EnumSet.noneOf(DriftKind.class);
         if (text.equals(ALL)) {
-            Arrays.stream(DriftKind.values()).filter(DriftKind::fixable).forEach(found::add);
-            return found;
+            return all();
         }
+        var found = EnumSet.noneOf(DriftKind.class);
         for (var word : text.split(",")) {
             found.add(DriftKind.of(word.strip()).filter(DriftKind::fixable).orElseThrow(() -> unknown(word)));
         }
         return found;
+    }
+
+    static Set<DriftKind> all() {
+        return Arrays.stream(DriftKind.values())
+                .filter(DriftKind::fixable)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static OperatorException unknown(String word) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "plan",
         description = {
-            "Show the steps that an install, upgrade or reset would run.",
+            "Show the steps that an install, upgrade, reset or removal of hosts would run.",
             "Includes a time estimate if most steps have run on this cluster before. Does not lock or "
                     + "change the cluster, except that it may run a probe pod on each node."
         },
@@ -61,7 +61,13 @@ final class PlanCommand implements Callable<Integer> {
         @Option(names = "--adopt", description = "Plan the adoption of a cluster that KubeOne or kubeadm made.")
         private boolean adopt;
 
+        @Option(names = "--remove-hosts", description = "Plan an apply that removes or replaces hosts.")
+        private boolean removeHosts;
+
         private RunKind kind() {
+            if (removeHosts) {
+                return RunKind.APPLY;
+            }
             if (adopt) {
                 return RunKind.ADOPT;
             }
@@ -82,7 +88,10 @@ final class PlanCommand implements Callable<Integer> {
         try (var server = root.connect(Purpose.WORK)) {
             hostKeys.confirm(file.manifest(), server, root.console());
             return new PlanDialogue(kind.kind(), output.screen(root).naming(all), diff)
-                    .run(manifest.sealed(file, server, root.console()), losses.addTo(RunOptions.NONE), server);
+                    .run(
+                            manifest.sealed(file, server, root.console()),
+                            losses.addTo(kind.removeHosts ? ApplyCommand.REMOVING_HOSTS : RunOptions.NONE),
+                            server);
         }
     }
 }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "rehearse",
         description = {
-            "Simulate an install or upgrade and estimate its duration.",
+            "Simulate an install, upgrade or removal of hosts, and estimate its duration.",
             "Runs on simulated hosts with time skipping, and reports the step order, waits and approval "
                     + "prompts. May observe the real hosts, but does not change or lock the cluster. Exits with the "
                     + "code that the run would return."
@@ -57,6 +57,14 @@ final class RehearseCommand implements Callable<Integer> {
     private boolean upgrade;
 
     @Option(
+            names = "--remove-hosts",
+            description = "Rehearse an apply that removes or replaces hosts, starting from the observed cluster.")
+    private boolean removeHosts;
+
+    @Mixin
+    private AcceptLossOption losses;
+
+    @Option(
             names = "--from",
             defaultValue = "",
             paramLabel = "VERSION",
@@ -79,7 +87,9 @@ final class RehearseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var options = RunOptions.of(new RunKind.UpgradeOptions(approveEach.each()));
+        var kind = kind();
+        var options = losses.addTo(removeHosts ? ApplyCommand.REMOVING_HOSTS : RunOptions.NONE)
+                .and(new RunKind.UpgradeOptions(approveEach.each()));
         var version = version();
         var startsAtMs = startsAtMs();
         var file = manifest.load(root.console());
@@ -93,7 +103,7 @@ final class RehearseCommand implements Callable<Integer> {
             var usual = Forecast.by(new Runs(server).earlier(sealed.manifest().name()))
                     .usual();
             var request = new RehearsalRequest(
-                    upgrade ? RunKind.UPGRADE : RunKind.INSTALL,
+                    kind,
                     new RunRequest(
                             sealed.manifest(),
                             sealed.files(),
@@ -116,6 +126,18 @@ final class RehearseCommand implements Callable<Integer> {
             screen.answer(rehearsal, RehearsalText.lines(rehearsal, !usual.isEmpty(), screen.ink()));
             return code(rehearsal);
         }
+    }
+
+    private RunKind kind() {
+        if (!removeHosts) {
+            return upgrade ? RunKind.UPGRADE : RunKind.INSTALL;
+        }
+        if (upgrade || !from.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--remove-hosts starts from the observed cluster, so it cannot be combined with --upgrade or --from");
+        }
+        return RunKind.APPLY;
     }
 
     private String version() {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats a plan: the steps of each host with their reasons, the steps that are up to date, warnings and blockers. */
 public final class PlanText {
@@ -65,6 +66,7 @@ public final class PlanText {
             lines.addAll(ResetText.lines(plan, ink));
         }
         lines.addAll(FindingText.lines(plan.findings(), ink));
+        lines.addAll(memberChanges());
         lines.addAll(batches());
         lines.addAll(warnings());
         lines.addAll(blockers());
@@ -173,6 +175,17 @@ public final class PlanText {
                 .map(other -> other.host() + ": " + other.title())
                 .collect(Collectors.joining(", "));
         return names.isEmpty() ? "" : ", after " + names;
+    }
+
+    private List<String> memberChanges() {
+        var changes = plan.stages().stream()
+                .filter(stage -> stage.part().equals(Part.ETCD_MEMBERS))
+                .map(stage -> "  " + stage.title())
+                .toList();
+        return changes.isEmpty()
+                ? List.of()
+                : Stream.concat(Stream.of("", ink.strong(Part.ETCD_MEMBERS.of() + ", one at a time")), changes.stream())
+                        .toList();
     }
 
     /**

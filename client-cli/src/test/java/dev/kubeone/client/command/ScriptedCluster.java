@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClosedPorts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.ConnectionsRequest;
 import dev.kubeone.model.messages.FindingsRequest;
@@ -69,6 +71,11 @@ final class ScriptedCluster implements ObservationActivities {
 
     void healed(String step) {
         failing.remove(step);
+    }
+
+    @Override
+    public FormerHosts findFormerHosts(KubeOneCluster manifest) {
+        return FormerHosts.NONE;
     }
 
     @Override

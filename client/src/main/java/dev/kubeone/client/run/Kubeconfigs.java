@@ -10,9 +10,9 @@ import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.sealing.RecipientKey;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.history.EarlierManifests;
 import dev.kubeone.workflows.trust.RunStart;
 import dev.kubeone.workflows.trust.WorkflowTypes;
-import io.temporal.api.history.v1.HistoryEvent;
 import java.time.Duration;
 
 /** Fetches admin kubeconfigs, encrypted with a key that exists only in this process. */
@@ -26,9 +26,14 @@ public final class Kubeconfigs {
         this.server = server;
     }
 
-    /** Returns the manifest of the cluster's latest run. */
+    /** Returns the manifest of the cluster's latest run, {@linkplain #reaching reaching} the cluster. */
     public KubeOneCluster manifestOf(String cluster) {
-        return requestOf(cluster).manifest();
+        return reaching(requestOf(cluster).manifest());
+    }
+
+    /** Adds the control planes on which the cluster last ran, if the manifest has none of them. */
+    public KubeOneCluster reaching(KubeOneCluster manifest) {
+        return new EarlierManifests(server.client(), server.at(manifest.site()).taskQueue()).reaching(manifest);
     }
 
     /**
@@ -59,11 +64,8 @@ public final class Kubeconfigs {
         }
     }
 
-    /** A worker completes no activity of a run whose signature it refuses. */
     private boolean accepted(String workflow, String run) {
-        return server.client()
-                .streamHistory(workflow, run)
-                .anyMatch(HistoryEvent::hasActivityTaskCompletedEventAttributes);
+        return RunStart.accepted(server.client(), workflow, run);
     }
 
     /** Returns the kubeconfig. The plaintext is available only in this process. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastAtMs the time of the last firing, or 0
  * @param nextAtMs the time of the next firing, or 0
  * @param lastFiring null if the schedule has not fired yet
- * @param attention why firings are refused and how to fix that, or ""
+ * @param attention why firings are refused or only report drift, and how to fix that, or ""
  * @param patch the updates that it installs: "all", "security" or "none"
  */
 public record ScheduleView(

@@ -60,6 +60,13 @@ final class ScheduleViews {
         if (!outdated.isEmpty() && new Runs(server).atWork(schedule.cluster()).isEmpty()) {
             return "the schedule's manifest is outdated, so its firings change nothing → " + OutdatedSchedule.REMEDY;
         }
+        if (schedule.request()
+                        .filter(request -> request.run().options().awaitReplacement())
+                        .isPresent()
+                && new Runs(server).atWork(schedule.cluster()).isEmpty()) {
+            return "the schedule only reports drift, because a replacement of hosts has not finished"
+                    + " → kubeone-client apply --remove-hosts -m FILE";
+        }
         if (unsigned(schedule)) {
             return "the schedule is unsigned, so workers that check signatures refuse its firings" + sign;
         }

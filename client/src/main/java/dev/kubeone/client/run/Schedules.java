@@ -51,7 +51,7 @@ public final class Schedules {
         return calls.of(
                 cluster,
                 () -> views.of(store.change(calls.read(cluster), current -> {
-                    var wanted = run.with(change.apply(options(current)));
+                    var wanted = run.with(change.apply(options(current).whileReplacingHosts(false)));
                     return signed(times.appliedTo(current).withRun(wanted, now));
                 })));
     }

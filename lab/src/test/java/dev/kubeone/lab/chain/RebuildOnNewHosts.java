@@ -15,9 +15,9 @@ final class RebuildOnNewHosts extends Scenario {
     void run() throws IOException {
         invariants.announceRestoreOf(Yaml.read(Files.readString(file("opened/backup.json"))));
         lab.loseState();
-        replace(cluster.controlPlanes, hosts.controlPlane(6), 7);
-        replace(cluster.workers, hosts.worker(2), 8);
-        cluster.endpoint("host: " + cluster.address(7));
+        replace(cluster.controlPlanes, hosts.controlPlane(7), 1);
+        replace(cluster.workers, hosts.worker(3), 2);
+        cluster.endpoint("host: " + cluster.address(1));
         var restore = new String[] {
             "restore",
             "--file",

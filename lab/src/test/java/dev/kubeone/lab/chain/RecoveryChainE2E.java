@@ -15,7 +15,7 @@ class RecoveryChainE2E extends Chain {
         return List.of(
                 new InstallEncrypted(),
                 new LoseEtcdDisk(),
-                new ReplaceHealthyControlPlane(),
+                new ReplaceAllHosts(),
                 new RestoreInPlace(),
                 new RecoverQuorum(),
                 new ExportBackup(),

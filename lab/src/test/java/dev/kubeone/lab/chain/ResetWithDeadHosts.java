@@ -17,7 +17,7 @@ final class ResetWithDeadHosts extends Scenario {
                 .contains(dead)
                 .containsPattern("the host is (still )?unreachable")
                 .doesNotContain("drain the node");
-        assertThat(List.of(controlPlane(1), hosts.worker(1)))
+        assertThat(List.of(controlPlane(1), cluster.workers.get(0)))
                 .flatMap(new HostScan(hosts)::findingsWithPackages)
                 .isEmpty();
 

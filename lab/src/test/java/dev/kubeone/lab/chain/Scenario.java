@@ -123,7 +123,11 @@ abstract class Scenario {
     }
 
     final RestoredCluster data() {
-        return new RestoredCluster(lab, cluster.manifest());
+        return new RestoredCluster(
+                lab,
+                cluster.manifest(),
+                controlPlane(1),
+                cluster.workers.stream().findFirst().orElse(""));
     }
 
     final HostFaults faults() {

@@ -227,6 +227,11 @@ public record HostFacts(
             return HostFactsClusterStateBuilder.builder(this);
         }
 
+        /** Whether the host is a control plane of this cluster, with a healthy API server. */
+        public boolean serves(String cluster) {
+            return adminConf && kubeletConf && apiHealthy && owner.equals(cluster);
+        }
+
         /** Whether the host has any cluster state. */
         public boolean any() {
             return adminConf || kubeletConf || etcdData || !staticPods.isEmpty();

@@ -49,6 +49,21 @@ public record SafetyFacts(
         kubeadmSettings = kubeadmSettings == null ? List.of() : List.copyOf(kubeadmSettings);
     }
 
+    /** Returns only what the workload gates need. */
+    public static SafetyFacts ofWorkloads(List<String> unavailable) {
+        return new SafetyFacts(
+                List.of(),
+                unavailable,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                "",
+                Map.of(),
+                Contents.NONE);
+    }
+
     public SafetyFacts withEtcd(List<EtcdFacts> members) {
         return new SafetyFacts(
                 budgets,

@@ -37,6 +37,10 @@ public final class UnlistedNodes {
         return manifest.hosts().stream().anyMatch(host -> belongs(host, node));
     }
 
+    public boolean hasNode(HostConfig host) {
+        return facts.api().nodes().stream().anyMatch(node -> belongs(host, node));
+    }
+
     /** Returns a host that cannot be matched to a node because it is unreachable and has no configured hostname. */
     public Optional<String> unknownHost() {
         return manifest.hosts().stream()
@@ -44,15 +48,15 @@ public final class UnlistedNodes {
                 .filter(host -> facts.host(host.displayName())
                         .filter(HostFacts::reachable)
                         .isEmpty())
-                .filter(host -> facts.api().nodes().stream().noneMatch(node -> belongs(host, node)))
+                .filter(host -> !hasNode(host))
                 .map(HostConfig::displayName)
                 .findFirst();
     }
 
     /**
-     * Returns connection settings for the unlisted nodes: each node's first address, with the other settings of the
-     * first manifest host in the same role. Empty if there is an {@link #unknownHost()}, whose node would be mistaken
-     * for an unlisted one.
+     * Returns connection settings for the unlisted nodes: those of an earlier manifest, or else each node's first address
+     * with the other settings of the first manifest host in the same role. Empty if there is an {@link #unknownHost()},
+     * whose node would be mistaken for an unlisted one.
      */
     public List<HostConfig> hosts() {
         return unknownHost().isPresent()
@@ -61,6 +65,17 @@ public final class UnlistedNodes {
     }
 
     private Optional<HostConfig> host(NodeFacts node) {
+        return facts.former().hosts().stream()
+                .filter(host -> isAt(host, node))
+                .findFirst()
+                .map(host -> host.at(node.name(), host.publicAddress(), host.sshHostPublicKey()).toBuilder()
+                        .privateAddress(host.privateAddress())
+                        .ipv6Addresses(host.ipv6Addresses())
+                        .build())
+                .or(() -> assumed(node));
+    }
+
+    private Optional<HostConfig> assumed(NodeFacts node) {
         var alike = node.controlPlane()
                 ? manifest.controlPlane().hosts().stream()
                 : Stream.concat(manifest.staticWorkers().hosts().stream(), manifest.controlPlane().hosts().stream());
@@ -74,8 +89,11 @@ public final class UnlistedNodes {
     }
 
     private boolean belongs(HostConfig host, NodeFacts node) {
-        return node.name().equals(nodeName(host))
-                || node.addresses().contains(host.publicAddress())
+        return node.name().equals(nodeName(host)) || isAt(host, node);
+    }
+
+    private static boolean isAt(HostConfig host, NodeFacts node) {
+        return node.addresses().contains(host.publicAddress())
                 || (!host.privateAddress().isEmpty() && node.addresses().contains(host.privateAddress()));
     }
 

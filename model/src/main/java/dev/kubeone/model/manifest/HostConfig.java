@@ -72,6 +72,15 @@ public record HostConfig(
         return hostname.isEmpty() ? publicAddress : hostname;
     }
 
+    /** Identifies the machine across manifests. */
+    public String machine() {
+        return publicAddress + " port " + sshPort;
+    }
+
+    public boolean sameMachine(HostConfig other) {
+        return machine().equals(other.machine());
+    }
+
     /** Whether this is its hostname or one of its addresses. */
     public boolean isCalled(String name) {
         return !name.isEmpty() && (name.equals(hostname) || name.equals(publicAddress) || name.equals(privateAddress));

@@ -2,6 +2,7 @@ package dev.kubeone.model.manifest;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -74,6 +75,22 @@ public record KubeOneCluster(
                 .controlPlane(controlPlane)
                 .staticWorkers(staticWorkers)
                 .build();
+    }
+
+    /** Returns a copy in which the hosts that this manifest lacks follow its own control planes. */
+    public KubeOneCluster withMoreControlPlanes(List<HostConfig> more) {
+        var all = new ArrayList<>(controlPlane.hosts());
+        for (var host : more) {
+            if (!hasMachine(host) && all.stream().noneMatch(host::sameMachine)) {
+                all.add(host.toBuilder().isLeader(false).build());
+            }
+        }
+        return withHosts(new ControlPlane(all, controlPlane.nodeSets()), staticWorkers);
+    }
+
+    /** Whether a host in any role is this machine. */
+    public boolean hasMachine(HostConfig host) {
+        return hosts().stream().anyMatch(host::sameMachine);
     }
 
     public KubeOneClusterBuilder toBuilder() {

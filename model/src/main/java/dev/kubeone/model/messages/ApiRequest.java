@@ -1,6 +1,7 @@
 package dev.kubeone.model.messages;
 
 import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.RunKind;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.List;
  * @param files for a reconcile, the addons to compare the cluster's objects with; null in older histories
  * @param allDifferences whether to report all object differences instead of only the first few
  * @param withoutProbePods whether to omit the probe pods, although the kind of run uses them
+ * @param formerControlPlanes used if no control plane of the manifest has the cluster's credentials; null in older histories
  */
 public record ApiRequest(
         KubeOneCluster manifest,
@@ -20,10 +22,24 @@ public record ApiRequest(
         RunKind kind,
         FileBundle files,
         boolean allDifferences,
-        boolean withoutProbePods) {
+        boolean withoutProbePods,
+        List<HostConfig> formerControlPlanes) {
+
     public ApiRequest {
+        formerControlPlanes = formerControlPlanes == null ? List.of() : List.copyOf(formerControlPlanes);
         kind = kind == null ? RunKind.INSTALL : kind;
         files = files == null ? FileBundle.EMPTY : files;
+    }
+
+    /** Uses only the manifest's control planes. */
+    public ApiRequest(
+            KubeOneCluster manifest,
+            List<HostFacts> hosts,
+            RunKind kind,
+            FileBundle files,
+            boolean allDifferences,
+            boolean withoutProbePods) {
+        this(manifest, hosts, kind, files, allDifferences, withoutProbePods, List.of());
     }
 
     /** Requests only the first few differences. */

@@ -44,6 +44,7 @@ public record RunOptions(
     private static final String REPLACED = "approvedToReplace";
 
     private static final String UPDATES = "approvedUpdates";
+    private static final String REPLACING = "replacingHosts";
     private static final String NEW_UPDATE = "an update is newer than the rollout's plans: ";
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -87,6 +88,18 @@ public record RunOptions(
                 .fix(new TreeSet<>())
                 .reportUntilMs(opensAtMs)
                 .build();
+    }
+
+    /** Marks the options of a schedule while a replacement of its cluster's hosts is unfinished, or removes that mark. */
+    public RunOptions whileReplacingHosts(boolean unfinished) {
+        var more = new TreeMap<>(own);
+        more.put(REPLACING, unfinished);
+        return RunOptionsBuilder.builder(this).own(more).build();
+    }
+
+    /** Whether a schedule only reports drift, because it has a manifest that is not completely applied. */
+    public boolean awaitReplacement() {
+        return own.containsKey(REPLACING);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.kubeone.model.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The rules for processing workers in batches, shared by the planner and by runs in progress.
@@ -39,6 +40,23 @@ public record BatchPolicy(List<Group> groups, boolean growing, int failureBudget
 
     public boolean has(String host) {
         return groups.stream().anyMatch(group -> group.hosts().contains(host));
+    }
+
+    /**
+     * Returns a copy that also has the groups of the workers that leave.
+     *
+     * @param joining hosts that the failure budget must not cover, because they replace those workers
+     */
+    public BatchPolicy withLeaving(BatchPolicy leaving, List<String> joining) {
+        var staying = groups.stream()
+                .map(group -> new Group(
+                        group.name(),
+                        group.maxUnavailable(),
+                        group.hosts().stream()
+                                .filter(host -> !joining.contains(host))
+                                .toList()));
+        return new BatchPolicy(
+                Stream.concat(staying, leaving.groups().stream()).toList(), leaving.growing(), failureBudget);
     }
 
     /** Returns a copy with the given limit for every group. */

@@ -3,7 +3,8 @@ package dev.kubeone.model.plan;
 /**
  * Classifies a stage so that a run can pause or request approval before it.
  *
- * @param of the title of the work that a batch or gate belongs to, such as "Upgrade workers to 1.35.4"; otherwise ""
+ * @param of the title of the work that a batch or gate belongs to, such as "Upgrade workers to 1.35.4", or of a
+ *     series of control plane stages that a plan lists; otherwise ""
  * @param number the 1-based number of a batch or gate; otherwise 0
  */
 public record Part(Kind kind, String of, int number) {
@@ -12,6 +13,9 @@ public record Part(Kind kind, String of, int number) {
 
     /** Work on a control plane node or its kubelet. */
     public static final Part CONTROL_PLANE = new Part(Kind.CONTROL_PLANE, "", 0);
+
+    /** A control plane joins or leaves. */
+    public static final Part ETCD_MEMBERS = new Part(Kind.CONTROL_PLANE, "Change the control planes", 0);
 
     public enum Kind {
         OTHER,

@@ -19,7 +19,8 @@ public enum RunKind {
             Confirmation.YES,
             Unreachable.AWAITED,
             Facts.OBJECTS,
-            Facts.CONNECTIONS),
+            Facts.CONNECTIONS,
+            Facts.FORMER_HOSTS),
     UPGRADE(
             new Names("upgrade", "Upgrade %s to %s", "Plan to upgrade %s to %s"),
             Effect.APPLIES_MANIFEST,
@@ -29,7 +30,8 @@ public enum RunKind {
             Facts.OBJECTS,
             Facts.PROBE_PODS,
             Facts.SAFETY,
-            Facts.UPDATES_IF_REQUESTED),
+            Facts.UPDATES_IF_REQUESTED,
+            Facts.FORMER_HOSTS),
     RECONCILE(
             new Names("reconcile", "Reconcile %s %s", "Check %s %s for drift"),
             Effect.REPAIRS_DRIFT,
@@ -37,7 +39,8 @@ public enum RunKind {
             Confirmation.YES,
             Unreachable.AWAITED,
             Facts.OBJECTS,
-            Facts.PROBE_PODS),
+            Facts.PROBE_PODS,
+            Facts.FORMER_HOSTS),
     RESET(
             new Names("reset", "Reset %s %s", "Plan to reset %s %s"),
             Effect.REMOVES_CLUSTER,
@@ -56,7 +59,8 @@ public enum RunKind {
             Facts.SAFETY,
             Facts.BRIEF_FIRST,
             Facts.CONNECTIONS,
-            Facts.LEAVING_HOSTS),
+            Facts.LEAVING_HOSTS,
+            Facts.FORMER_HOSTS),
     ADOPT(
             new Names("adopt", "Adopt %s %s", "Plan to adopt %s %s"),
             Effect.ONE_OFF,
@@ -71,7 +75,8 @@ public enum RunKind {
             Confirmation.CLUSTER_NAME,
             Unreachable.AWAITED,
             Facts.CONNECTIONS,
-            Facts.BACKUP),
+            Facts.BACKUP,
+            Facts.FORMER_HOSTS),
     RECOVER(
             new Names("recover", "Recover etcd of %s %s", "Plan to recover etcd of %s %s"),
             Effect.ONE_OFF,
@@ -236,7 +241,9 @@ public enum RunKind {
         /** The package updates that are available on each selected host. */
         UPDATES,
         /** {@link #UPDATES}, if the request has {@link PatchOptions#patch}. */
-        UPDATES_IF_REQUESTED
+        UPDATES_IF_REQUESTED,
+        /** The control planes of earlier runs, if none of the manifest's belongs to a cluster. */
+        FORMER_HOSTS
     }
 
     @SuppressWarnings("ImmutableEnumChecker") // a record of strings

@@ -91,7 +91,7 @@ public record LeftBehind(Kind kind, List<String> hosts, String what, String next
                 .filter(step -> step.startedAtMs() > 0)
                 .anyMatch(step -> run.removesCluster()
                         || REMOVALS.contains(step.name())
-                        || (step.name().equals("DrainNode") && hosts.contains(step.host())));
+                        || (step.name().matches("CordonNode|DrainNode") && hosts.contains(step.host())));
         return new LeftBehind(
                 Kind.UNFINISHED_REMOVAL,
                 begun ? hosts : List.of(),

@@ -52,7 +52,7 @@ public final class BalancerCheck extends HostCheck<BalancerCheck.Facts> {
         var endpoint = manifest.apiEndpoint();
         return Map.of(
                 "VIRTUAL_IP",
-                manifest.controlPlane().hosts().contains(host) ? endpoint.virtualIP() : "",
+                manifest.staticWorkers().hosts().contains(host) ? "" : endpoint.virtualIP(),
                 "VIRTUAL_PORT",
                 Integer.toString(endpoint.port()));
     }

@@ -64,8 +64,18 @@ public final class ConfigureBalancer implements HostStep<ConfigureBalancer.Input
                         .planned();
     }
 
+    /** Plans the step for a host whose file lists other control planes by then, whatever was observed. */
+    public Optional<PlannedStep> planned(ClusterView view, HostView host, String reason) {
+        return wanted(view, host)
+                ? Need.of(this, host, reason)
+                        .after("again")
+                        .inputs(inputs(view, host))
+                        .planned()
+                : Optional.empty();
+    }
+
     private Inputs inputs(ClusterView view, HostView host) {
-        var files = new BalancerFiles(view.manifest());
+        var files = new BalancerFiles(view.withLeavingHosts());
         var endpoint = view.manifest().apiEndpoint();
         return wanted(view, host)
                 ? new Inputs(

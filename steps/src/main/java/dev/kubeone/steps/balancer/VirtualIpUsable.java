@@ -5,6 +5,7 @@ import static dev.kubeone.steps.balancer.BalancerCheck.BALANCER;
 import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.FormerCluster;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
@@ -64,7 +65,8 @@ final class VirtualIpUsable implements Guard {
     /** Once the endpoint exists, its holder may be a host that is unreachable or no longer in the manifest. */
     private Stream<Blocker> inUse(ClusterView view, List<HostView> hosts) {
         var address = view.manifest().apiEndpoint().virtualIP();
-        if (hosts.stream().map(BALANCER::of).anyMatch(facts -> facts.configured() || facts.holds())) {
+        var known = Stream.concat(hosts.stream().map(HostView::facts), view.facts().former().facts().stream());
+        if (known.map(BALANCER::of).anyMatch(facts -> facts.configured() || facts.holds())) {
             return Stream.of();
         }
         return hosts.stream()
@@ -73,6 +75,6 @@ final class VirtualIpUsable implements Guard {
                 .map(mac -> blocker(
                         "",
                         "the virtual IP " + address + " is in use by the machine with the MAC address " + mac,
-                        "choose an unused address for apiEndpoint.virtualIP"));
+                        "choose an unused address for apiEndpoint.virtualIP; " + FormerCluster.IF_OWN));
     }
 }

@@ -13,6 +13,29 @@ interface_for() { ip -o -4 route show proto kernel match "$1" | awk '$2 == "dev"
 # haproxy_confined: whether SELinux keeps haproxy from connecting to the API servers, or would if it were enforcing
 haproxy_confined() { command -v getsebool >/dev/null && [[ $(getsebool haproxy_connect_any 2>/dev/null) == *' off' ]]; }
 
+# new_connections <-I|-D> <port>: clients repeat a dropped SYN, and then reach the next holder of the address.
+new_connections() { iptables -w 5 "$1" INPUT -p tcp --syn --dport "$2" -j DROP; }
+
+# hand_over_address <port>: open connections cannot move with the address, so requests in flight get two seconds to finish.
+# Waiting for all connections to close is not possible, because watches stay open.
+hand_over_address() {
+  local held=false
+  if ! systemctl is-active --quiet "$keepalived_unit"; then return 0; fi
+  if command -v iptables >/dev/null && new_connections -I "$1"; then
+    held=true
+    sleep 2
+  fi
+  endpoint_stopped=true
+  systemctl stop "$keepalived_unit" || echo "could not stop $keepalived_unit; the host keeps the address until that unit stops"
+  if [[ $held == true ]]; then new_connections -D "$1"; fi
+}
+
+# return_to_service: for a control plane that cannot leave after all
+return_to_service() {
+  systemctl start kubelet
+  if [[ ${endpoint_stopped:-} == true ]]; then systemctl start "$keepalived_unit"; fi
+}
+
 # remove_endpoint: keepalived stops first, which hands the address to another host. The packages stay.
 remove_endpoint() {
   local unit name

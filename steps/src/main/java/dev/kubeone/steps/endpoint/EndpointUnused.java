@@ -2,6 +2,7 @@ package dev.kubeone.steps.endpoint;
 
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.FormerCluster;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
@@ -19,9 +20,10 @@ public final class EndpointUnused implements Guard {
                 ? List.of()
                 : List.of(blocker(
                         "",
-                        "the API server of another cluster responds at the endpoint "
+                        "an API server that is on none of the manifest's hosts responds at the endpoint "
                                 + view.manifest().controlPlaneEndpoint(),
-                        "choose another apiEndpoint, or point the load balancer at the hosts in this manifest"));
+                        "if it belongs to another cluster, choose another apiEndpoint, or point the load balancer at the hosts in this manifest; "
+                                + FormerCluster.IF_OWN));
     }
 
     private static boolean exists(ClusterView view) {

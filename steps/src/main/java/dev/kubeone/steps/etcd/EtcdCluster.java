@@ -69,6 +69,7 @@ public record EtcdCluster(List<HostView> hosts) {
     public static List<HostView> candidates(ClusterView view) {
         return Stream.concat(
                         view.controlPlanes().stream(), view.leaving().stream().filter(HostView::controlPlane))
+                .distinct()
                 .toList();
     }
 

@@ -5,8 +5,8 @@ import static dev.kubeone.steps.firewall.FirewallCheck.FIREWALL;
 import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.HostPolicy.Firewall;
-import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.network.IpAddress;
+import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,12 +24,15 @@ public final class FirewallRules {
     /**
      * Returns one rule per line ("host ADDRESS", "pods NETWORK", "port NUMBER/tcp"), or "" if no firewall is managed.
      */
-    public static String of(KubeOneCluster manifest, HostView host) {
+    public static String of(ClusterView view, HostView host) {
+        var manifest = view.manifest();
         if (manifest.hostPolicy().firewall() != Firewall.open
                 || FIREWALL.of(host).active().isEmpty()) {
             return "";
         }
-        var hosts = manifest.hosts().stream().flatMap(FirewallRules::addresses).map(address -> "host " + address);
+        var hosts = view.withLeavingHosts().hosts().stream()
+                .flatMap(FirewallRules::addresses)
+                .map(address -> "host " + address);
         var network = manifest.clusterNetwork();
         var pods = Stream.of(network.podSubnet(), network.podSubnetIPv6())
                 .filter(subnet -> !subnet.isEmpty())

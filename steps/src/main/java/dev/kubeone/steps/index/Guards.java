@@ -102,8 +102,12 @@ public final class Guards {
                         new AwsNodeNames(),
                         new UnsupportedFields(),
                         new EtcdVoters());
-            case JOIN -> Stream.of(new TakenOver());
+            case JOIN -> Stream.of(new TakenOver(), new EarlierCluster());
         };
-        return Stream.concat(others, HostChecks.ALL.stream().flatMap(check -> check.guards(scope)));
+        var ofChecks = HostChecks.ALL.stream()
+                .flatMap(check -> check.guards(scope))
+                .map(guard ->
+                        scope == Scope.INSTALL && guard instanceof HostGuard ofHost ? ofHost.exceptStandIns() : guard);
+        return Stream.concat(others, ofChecks);
     }
 }

@@ -2,15 +2,28 @@ package dev.kubeone.steps.nodes;
 
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.StaticWorkers;
 import dev.kubeone.model.manifest.UpgradePolicy;
 import dev.kubeone.model.plan.BatchPolicy;
 import dev.kubeone.model.plan.Limit;
+import dev.kubeone.steps.plan.HostView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Groups the manifest's workers by their batch limits. */
 public final class WorkerGroups {
     private WorkerGroups() {}
+
+    /** Workers that are not in the manifest are grouped by the labels of their nodes. */
+    public static BatchPolicy ofLeaving(KubeOneCluster manifest, List<HostView> workers) {
+        var hosts = workers.stream()
+                .map(host -> host.config().toBuilder()
+                        .labels(host.node() == null ? Map.of() : host.node().labels())
+                        .build())
+                .toList();
+        return batchPolicy(manifest.withHosts(manifest.controlPlane(), new StaticWorkers(hosts)));
+    }
 
     public static BatchPolicy batchPolicy(KubeOneCluster manifest) {
         var policy = manifest.upgrade();

@@ -3,6 +3,7 @@ package dev.kubeone.steps.observe;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.data.MemberDataReader;
 import dev.kubeone.steps.hosts.HostAddresses;
+import dev.kubeone.steps.index.EarlierCluster;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.operation.patch.Maintenance;
 import dev.kubeone.steps.plan.ClusterView;
@@ -32,6 +33,12 @@ public final class Inspections {
         }
         if (kind.needs(RunKind.Facts.CREDENTIAL_USERS) && !Planner.isComplete(kind, view)) {
             return withDependents(view, services);
+        }
+        if (kind.appliesManifest() && view.toInitialise().isPresent()) {
+            return EarlierCluster.Backups.read(
+                            services.backups(), view.manifest().name())
+                    .map(view::inspecting)
+                    .orElse(view);
         }
         var patch = view.options(RunKind.PatchOptions.class);
         if (kind.needs(RunKind.Facts.UPDATES) || (kind.needs(RunKind.Facts.UPDATES_IF_REQUESTED) && patch.patch())) {

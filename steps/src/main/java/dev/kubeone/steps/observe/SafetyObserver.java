@@ -165,7 +165,7 @@ public final class SafetyObserver {
         return nodes.size() == 1 ? nodes.get(0).getKey() : "";
     }
 
-    private static List<String> unavailable(ClusterApi api) {
+    public static List<String> unavailable(ClusterApi api) {
         return api.workloads().all().stream()
                 .filter(workload -> !workload.whole())
                 .map(Workload::key)

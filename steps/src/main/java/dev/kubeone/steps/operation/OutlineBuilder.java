@@ -61,6 +61,10 @@ public final class OutlineBuilder {
         return this;
     }
 
+    public BatchPolicy batchPolicy() {
+        return batchPolicy;
+    }
+
     public boolean nothingYet() {
         return stages.isEmpty();
     }

@@ -9,9 +9,11 @@ import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.steps.hooks.DrainHooks;
 import dev.kubeone.steps.machines.MachineScope;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.FormerCluster;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.PlanDigest;
 import dev.kubeone.steps.versions.UpgradeFirst;
+import dev.kubeone.steps.workloads.GatesBetweenDrains;
 import dev.kubeone.steps.workloads.UnhealthyComponents;
 import java.time.Instant;
 import java.util.List;
@@ -65,7 +67,10 @@ public final class Planner {
                 .stages(
                         proceeds
                                 ? completion.stages(
-                                        requested, view, new DrainHooks(view, kind).addedTo(outline.stages()))
+                                        requested,
+                                        view,
+                                        new DrainHooks(view, kind)
+                                                .addedTo(GatesBetweenDrains.addedTo(outline.stages(), view)))
                                 : List.of())
                 .kept(outline.kept())
                 .blockers(blockers)
@@ -89,8 +94,13 @@ public final class Planner {
         return Operations.of(kind).completion(view).isRecorded(kind, view);
     }
 
-    /** Other blockers would only distract from a missing adoption or upgrade. */
+    /** Other blockers would only distract from a cluster on other hosts, or from a missing adoption or upgrade. */
     static List<Guard> guards(Operation operation, ClusterView view) {
+        var elsewhere = new FormerCluster();
+        if (!elsewhere.blockers(view).isEmpty()
+                && !(operation.onlyReports(view) && view.facts().api().reachable())) {
+            return List.of(elsewhere);
+        }
         if (Ownership.isForeign(view) && !operation.acceptsForeignCluster(view)) {
             return List.of(new Ownership());
         }

@@ -4,7 +4,6 @@ import static dev.kubeone.steps.firewall.FirewallCheck.FIREWALL;
 import static dev.kubeone.steps.network.NetworkCheck.NETWORK;
 import static dev.kubeone.steps.packages.PackagesCheck.PACKAGES;
 
-import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
@@ -54,7 +53,7 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var manifest = view.manifest();
         var proxy = HostFiles.proxyEnv(manifest, host);
-        var differences = differences(manifest, host, proxy);
+        var differences = differences(view, host, proxy);
         return differences.isEmpty()
                 ? Optional.empty()
                 : Need.of(this, host, differences)
@@ -67,7 +66,7 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                                 proxy,
                                 HostFiles.packageProxy(manifest, host.family()),
                                 Optional.of(manifest.hostPolicy().firewall().name()),
-                                Optional.of(FirewallRules.of(manifest, host)),
+                                Optional.of(FirewallRules.of(view, host)),
                                 Optional.of(manifest.hostPolicy().selinux().name()),
                                 Optional.of(NETWORK.movedAside(host)),
                                 Optional.of(PACKAGES.movedAside(manifest, host)),
@@ -89,7 +88,8 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
     }
 
     /** For a host that does not belong to a cluster, returns a single reason instead of listing every difference. */
-    private static List<Difference> differences(KubeOneCluster manifest, HostView host, String proxy) {
+    private static List<Difference> differences(ClusterView view, HostView host, String proxy) {
+        var manifest = view.manifest();
         if (host.facts().cluster().owner().isEmpty()) {
             return List.of(Difference.because("the host does not belong to a cluster yet"));
         }
@@ -100,19 +100,18 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                         ManagedFiles.differing(host, HostFiles.NETWORK_MANAGER, HostFiles.networkManager(host)),
                         ManagedFiles.differing(host, HostFiles.PROXY_ENV, proxy))
                 .flatMap(Optional::stream);
-        return Stream.of(machine(host), files, firewall(manifest, host))
+        return Stream.of(machine(host), files, firewall(view, host))
                 .flatMap(found -> found)
                 .toList();
     }
 
-    private static Stream<Difference> firewall(KubeOneCluster manifest, HostView host) {
+    private static Stream<Difference> firewall(ClusterView view, HostView host) {
         var active = FIREWALL.of(host).active().stream();
-        return switch (manifest.hostPolicy().firewall()) {
+        return switch (view.manifest().hostPolicy().firewall()) {
             case keep -> Stream.of();
             case disable -> active.map(found -> Difference.of(found, "active", "off"));
             case open ->
-                active.filter(found -> ManagedFiles.differing(
-                                        host, FirewallRules.PATH, FirewallRules.of(manifest, host))
+                active.filter(found -> ManagedFiles.differing(host, FirewallRules.PATH, FirewallRules.of(view, host))
                                 .isPresent())
                         .map(found -> Difference.because(
                                 found + " does not allow traffic from all of the cluster's hosts and pods"));

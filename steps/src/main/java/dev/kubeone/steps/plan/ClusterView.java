@@ -10,6 +10,7 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.StaticWorkers;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.plan.DriftKind;
@@ -54,7 +55,10 @@ public final class ClusterView {
         this.catalog = catalog;
         this.included = included;
         this.inspected = inspected;
-        this.controlPlanes = views(manifest().controlPlane().hosts(), Role.CONTROL_PLANE);
+        this.controlPlanes = Stream.concat(
+                        views(manifest().controlPlane().hosts(), Role.CONTROL_PLANE).stream(),
+                        standIns().stream().filter(host -> included.test(host.name())))
+                .toList();
         this.workers = views(manifest().staticWorkers().hosts(), Role.WORKER);
     }
 
@@ -78,6 +82,13 @@ public final class ClusterView {
     public ClusterView only(Collection<HostView> hosts) {
         var names = hosts.stream().map(HostView::name).collect(Collectors.toSet());
         return new ClusterView(desired, objects, facts, catalog, names::contains, inspected);
+    }
+
+    /** Returns a copy without these hosts. */
+    public ClusterView without(Collection<HostView> hosts) {
+        var names = hosts.stream().map(HostView::name).collect(Collectors.toSet());
+        return new ClusterView(
+                desired, objects, facts, catalog, included.and(name -> !names.contains(name)), inspected);
     }
 
     /** Returns a copy with facts that were read for this request only, such as those of a backup. */
@@ -138,8 +149,47 @@ public final class ClusterView {
         return facts;
     }
 
+    /** Returns the manifest's control planes, followed by the {@link #standIns}. */
     public List<HostView> controlPlanes() {
         return controlPlanes;
+    }
+
+    /**
+     * Returns the leaving control planes that serve the cluster while none of the manifest's has joined it. Guards check
+     * them, and they get the manifest's settings, which the new control planes inherit.
+     */
+    public List<HostView> standIns() {
+        return !removesHosts() || hasOwnControlPlane()
+                ? List.of()
+                : leaving().stream()
+                        .filter(host -> host.controlPlane()
+                                && host.facts().cluster().serves(manifest().name()))
+                        .toList();
+    }
+
+    /** Whether a control plane of the manifest is a node, even if this view excludes it. */
+    public boolean hasOwnControlPlane() {
+        return manifest().controlPlane().hosts().stream()
+                .anyMatch(host -> view(host, Role.CONTROL_PLANE).member());
+    }
+
+    /** Whether one of the {@link #hosts} is one of the {@link #standIns}. */
+    public boolean standsIn(HostView host) {
+        return host.controlPlane() && !manifest().controlPlane().hosts().contains(host.config());
+    }
+
+    /** Returns the manifest together with the reachable hosts that leave, for files that list all hosts of the cluster. */
+    public KubeOneCluster withLeavingHosts() {
+        var leaving = leaving().stream()
+                .filter(host -> host.facts().reachable())
+                .collect(Collectors.partitioningBy(
+                        HostView::controlPlane, Collectors.mapping(HostView::config, Collectors.toList())));
+        var workers = Stream.concat(
+                manifest().staticWorkers().hosts().stream(), leaving.getOrDefault(false, List.of()).stream());
+        return manifest().toBuilder()
+                .staticWorkers(new StaticWorkers(workers.toList()))
+                .build()
+                .withMoreControlPlanes(leaving.getOrDefault(true, List.of()));
     }
 
     /** Returns the control plane hosts that this view excludes because they have not joined yet. */

@@ -25,6 +25,27 @@ public abstract class HostGuard implements Guard {
         };
     }
 
+    /** Nothing is installed on a host that leaves, so a dead package source must not keep it from being replaced. */
+    public final Guard exceptStandIns() {
+        var own = this;
+        return new Guard() {
+            @Override
+            public String name() {
+                return own.name();
+            }
+
+            @Override
+            public List<Blocker> blockers(ClusterView view) {
+                return own.blockers(view.without(view.standIns()));
+            }
+
+            @Override
+            public List<String> warnings(ClusterView view) {
+                return own.warnings(view);
+            }
+        };
+    }
+
     @Override
     public final List<Blocker> blockers(ClusterView view) {
         return view.hosts().stream()

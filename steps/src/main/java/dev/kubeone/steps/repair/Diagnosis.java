@@ -24,7 +24,7 @@ final class Diagnosis {
 
     List<Defect> defects() {
         return view.hosts().stream()
-                .filter(HostView::observed)
+                .filter(host -> host.observed() && !view.standsIn(host))
                 .flatMap(host -> defect(host).stream())
                 .toList();
     }
@@ -114,7 +114,7 @@ final class Diagnosis {
                         && (view.removesHosts() || !node.ready()));
     }
 
-    /** Returns a host of the manifest whose member has no defect, to change the membership from. */
+    /** Returns a host whose member has no defect, to change the membership from. */
     Optional<HostView> intact(List<Defect> defects) {
         return view.controlPlanesLeaderFirst().stream()
                 .filter(host -> host.member()

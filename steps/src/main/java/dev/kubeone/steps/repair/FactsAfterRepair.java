@@ -21,9 +21,10 @@ record FactsAfterRepair(
     private static final List<String> OF_NODE = List.of("etcd.", "kubelet.", "pki.", "services.", "dns.", "network.");
 
     ClusterFacts facts() {
-        return new ClusterFacts(
-                view.facts().hosts().stream().map(this::host).toList(),
-                api(view.facts().api()));
+        return view.facts()
+                .with(
+                        view.facts().hosts().stream().map(this::host).toList(),
+                        api(view.facts().api()));
     }
 
     private HostFacts host(HostFacts host) {

@@ -1,7 +1,6 @@
 package dev.kubeone.steps.repair;
 
 import dev.kubeone.model.facts.ApiFacts;
-import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.steps.etcd.EtcdCluster;
 import dev.kubeone.steps.plan.ClusterView;
 
@@ -18,6 +17,6 @@ public final class MixedEtcd {
         var api = ApiFacts.NONE.toBuilder()
                 .problem("the API servers read from different etcd clusters → run kubeone-client apply to repair etcd")
                 .build();
-        return view.seeing(new ClusterFacts(view.facts().hosts(), api));
+        return view.seeing(view.facts().with(view.facts().hosts(), api));
     }
 }

@@ -40,7 +40,7 @@ public final class RemoveEtcdMember implements HostStep<RemoveEtcdMember.Inputs>
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass()).with("etcd/etcd.sh");
+        return Script.of(getClass()).with("etcd/etcd.sh", "etcd/remove-member.sh");
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.kubeone.steps.repair;
 
 import dev.kubeone.model.messages.RunScope;
 import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.drain.DrainNode;
 import dev.kubeone.steps.etcd.EtcdCheck.Member;
@@ -95,10 +96,18 @@ public final class Repair {
                         defect.host(), "the node is reset", view.manifest().drain(), Optional.empty()));
             }
             hosts.planned(RESET.planned(defect.host(), defect.why()));
+            if (defect.drains()) {
+                // The workload gates before the next drain would wait for this node's pods.
+                hosts.planned(removal(defect.host().nodeName(), on));
+            }
         });
-        nodes().forEach(node -> hosts.planned(REMOVE_NODE.planned(
-                hostOf(node).orElse(on), node, "its labels and annotations are lost unless the manifest has them")));
+        nodes().forEach(node -> hosts.planned(removal(node, on)));
         hosts.end().end();
+    }
+
+    private Optional<PlannedStep> removal(String node, HostView on) {
+        return REMOVE_NODE.planned(
+                hostOf(node).orElse(on), node, "its labels and annotations are lost unless the manifest has them");
     }
 
     private Optional<HostView> hostOf(String node) {

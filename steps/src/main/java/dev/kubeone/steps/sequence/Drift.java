@@ -28,6 +28,9 @@ public final class Drift {
     private static final List<Phase> ON_HOSTS =
             List.of(Phase.PREPARE, Phase.RESTORE, Phase.CONTROL_PLANE, Phase.MEMBER);
 
+    /** A host that leaves gets only what the joining control planes inherit. */
+    private static final List<Phase> ON_STAND_INS = List.of(Phase.RESTORE, Phase.CONTROL_PLANE);
+
     private final CheckControlPlane gate;
     private final ClusterView view;
     private final OutlineBuilder outline;
@@ -64,7 +67,10 @@ public final class Drift {
 
     /** Plans the repairs that need all etcd members. */
     public void afterJoins() {
-        allControlPlanes(Phase.AFTER_JOINS, "Protect etcd members");
+        // Stand-ins would restart their members only to leave.
+        if (view.standIns().isEmpty()) {
+            allControlPlanes(Phase.AFTER_JOINS, "Protect etcd members");
+        }
     }
 
     private void hosts(String which, List<HostView> hosts) {
@@ -91,7 +97,7 @@ public final class Drift {
 
     private void host(OutlineBuilder.LaneBuilder oneByOne, HostView host) {
         var interrupts = false;
-        for (var phase : ON_HOSTS) {
+        for (var phase : view.standsIn(host) ? ON_STAND_INS : ON_HOSTS) {
             for (var placed : placed(phase)) {
                 var needed = placed.step().needed(view, host);
                 if (needed.isEmpty() && !placed.step().wanted(view, host)) {

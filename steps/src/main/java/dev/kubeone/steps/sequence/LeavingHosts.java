@@ -1,38 +1,25 @@
 package dev.kubeone.steps.sequence;
 
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
-import dev.kubeone.steps.controlplane.CheckControlPlane;
-import dev.kubeone.steps.drain.DrainNode;
+import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.steps.etcd.EtcdCluster;
-import dev.kubeone.steps.nodes.RemoveNode;
-import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.reset.ResetHost;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.step.Step;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Removes hosts that are no longer in the manifest from a running cluster. Each host is drained and reset. Its Node is
- * deleted last, so that an interrupted run can find the host again. Control plane nodes are removed one at a time and
- * only while all etcd members are running, which preserves quorum.
- */
+/** Decides which of the nodes that are not in the manifest a run removes. */
 public final class LeavingHosts {
-    private static final DrainNode DRAIN = new DrainNode();
-    private static final ResetHost RESET = new ResetHost();
-    private static final RemoveNode REMOVE_NODE = new RemoveNode();
-    private static final CheckControlPlane GATE = new CheckControlPlane();
 
     private final ClusterView view;
+    private final Optional<Problem> missingWorker;
 
     public LeavingHosts(ClusterView view) {
         this.view = view;
-    }
-
-    public static Stream<Step<?>> steps() {
-        return Stream.of(DRAIN, RESET, REMOVE_NODE);
+        this.missingWorker = missingWorker(view);
     }
 
     /** Returns the number of etcd members, including those on control plane nodes that are not in the manifest. */
@@ -44,11 +31,11 @@ public final class LeavingHosts {
         var unlisted = view.unlisted().nodes().stream()
                 .filter(node -> node.controlPlane() && !gone.contains(node.name()) && mayBeMember(view, node.name()))
                 .count();
-        return view.controlPlanes().size() + (int) unlisted;
+        return view.without(view.standIns()).controlPlanes().size() + (int) unlisted;
     }
 
     /** An earlier run may have reset this control plane host or removed its member without deleting its Node. */
-    private static boolean hasLeftEtcd(ClusterView view, HostView host) {
+    public static boolean hasLeftEtcd(ClusterView view, HostView host) {
         return host.controlPlane()
                 && ((host.facts().reachable() && !host.facts().cluster().etcdData())
                         || !mayBeMember(view, host.nodeName()));
@@ -58,31 +45,9 @@ public final class LeavingHosts {
         return EtcdCluster.current(view).map(cluster -> cluster.lists(node)).orElse(true);
     }
 
-    public void outline(OutlineBuilder outline) {
-        var leaving = view.leaving().stream()
-                .filter(host -> host.node() != null && whyStays(host.node()).isEmpty())
-                .toList();
-        var workers = outline.stage("Remove workers that are not in the manifest");
-        leaving.stream()
-                .filter(host -> !host.controlPlane())
-                .forEach(host -> leave(workers.lane(host.name()), host).end());
-        workers.end();
-        var members = members(view);
-        var witness = view.controlPlanesLeaderFirst().get(0);
-        for (var host : leaving.stream().filter(HostView::controlPlane).toList()) {
-            members -= hasLeftEtcd(view, host) ? 0 : 1;
-            var stage = outline.stage("Remove control plane " + host.name() + ", which is not in the manifest");
-            leave(stage.lane(host.name()), host)
-                    .planned(GATE.planned(view, witness, members, host))
-                    .end()
-                    .end();
-        }
-    }
-
-    private OutlineBuilder.LaneBuilder leave(OutlineBuilder.LaneBuilder lane, HostView host) {
-        return lane.planned(DRAIN.planned(view, host, "the host is no longer in the manifest"))
-                .planned(RESET.leaving(view, host))
-                .planned(REMOVE_NODE.needed(view, host));
+    /** Returns the hosts that the run removes. */
+    public List<HostView> removed() {
+        return view.leaving().stream().filter(host -> whyStays(host).isEmpty()).toList();
     }
 
     /** Returns why an unlisted node is kept, as a sentence suffix, or empty if it is removed. */
@@ -100,11 +65,12 @@ public final class LeavingHosts {
         return view.leaving().stream()
                 .filter(host -> node.equals(host.node()))
                 .findFirst()
-                .map(host -> whyStays(host, node))
+                .map(this::whyStays)
                 .orElseGet(() -> Problem.of(" and has no address", "drain and delete the node manually"));
     }
 
-    private Optional<Problem> whyStays(HostView host, NodeFacts node) {
+    /** @param host one of the view's leaving hosts */
+    public Optional<Problem> whyStays(HostView host) {
         var facts = host.facts();
         if (!facts.reachable()) {
             return Problem.of(
@@ -121,7 +87,21 @@ public final class LeavingHosts {
                             + " is not marked as part of this cluster",
                     "drain and delete the node, and run kubeadm reset on its host");
         }
-        return host.controlPlane() ? whyControlPlaneStays(node) : Optional.empty();
+        return host.controlPlane() ? whyControlPlaneStays(Objects.requireNonNull(host.node())) : missingWorker;
+    }
+
+    /** A run continues without an unreachable worker, which must not cost the capacity that it was to replace. */
+    private static Optional<Problem> missingWorker(ClusterView view) {
+        return view.manifest().staticWorkers().hosts().stream()
+                .filter(host -> view.facts()
+                        .host(host.displayName())
+                        .filter(HostFacts::reachable)
+                        .isEmpty())
+                .filter(host -> !view.unlisted().hasNode(host))
+                .findFirst()
+                .map(host -> new Problem(
+                        " and is kept because the new worker node " + host.displayName() + " is unreachable",
+                        "make " + host.displayName() + " reachable, or remove it from the manifest"));
     }
 
     private Optional<Problem> whyControlPlaneStays(NodeFacts node) {

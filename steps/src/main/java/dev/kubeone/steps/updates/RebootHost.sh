@@ -17,35 +17,12 @@ unhealthy_member() {
 
 etcd_whole() { [[ -z $(unhealthy_member) ]]; }
 
-# new_connections <-I|-D>: clients repeat a dropped SYN, and then reach the next holder of the address.
-new_connections() { iptables -w 5 "$1" INPUT -p tcp --syn --dport "$ENDPOINT_PORT" -j DROP; }
-
-# Open connections cannot move with the address, so requests in flight get two seconds to finish. Waiting for all
-# connections to close is not possible, because watches stay open.
-# shellcheck disable=SC2154 # of balancer/built-in.sh
-hand_over_address() {
-  local held=false
-  if ! systemctl is-active --quiet "$keepalived_unit"; then return 0; fi
-  if command -v iptables >/dev/null && new_connections -I; then
-    held=true
-    sleep 2
-  fi
-  endpoint_stopped=true
-  systemctl stop "$keepalived_unit" || echo "could not stop $keepalived_unit; the shutdown releases the address"
-  if [[ $held == true ]]; then new_connections -D; fi
-}
-
-return_to_service() {
-  systemctl start kubelet
-  if [[ $endpoint_stopped == true ]]; then systemctl start "$keepalived_unit"; fi
-}
-
 leave_service() {
   wait_until 120 "all etcd members" etcd_whole ||
     fail --decision "the host was not rebooted, because etcd could lose its quorum: $(unhealthy_member)" \
       "repair etcd (kubeone-client etcd status -m FILE), then retry"
   trap return_to_service EXIT
-  hand_over_address
+  hand_over_address "$ENDPOINT_PORT"
   systemctl stop kubelet
   stop_processes kube-apiserver kube-controller-manager kube-scheduler
   hand_over_leadership
@@ -59,7 +36,6 @@ fi
 if [[ $IF_REQUIRED == true && -z $(reboot_reasons) ]]; then exit 0; fi
 
 require_boot_files "the host was not rebooted"
-endpoint_stopped=false
 record_boot
 if [[ $CONTROL_PLANE == true ]]; then leave_service; fi
 echo "kubeone: rebooting"

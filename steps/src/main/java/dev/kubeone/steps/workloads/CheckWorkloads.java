@@ -4,6 +4,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.steps.drain.LocalVolumes;
 import dev.kubeone.steps.kubernetes.pods.Workload;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A gate that waits until the workloads that were available before the run are available again. It requires consecutive
@@ -29,7 +31,7 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
     private static final int LIMIT_SECONDS = 600;
     private static final int NAMED = 5;
 
-    /** @param except comma-separated workloads that were unavailable before the run */
+    /** @param except comma-separated workloads that were unavailable before the run, or whose local volumes it gives up */
     public record Inputs(String except, int passes, long limitSeconds) {}
 
     @Override
@@ -52,7 +54,9 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
      *     check
      */
     public Optional<PlannedStep> planned(ClusterView view, String after) {
-        var except = view.facts().api().safety().unavailable();
+        var except = Stream.concat(view.facts().api().safety().unavailable().stream(), LocalVolumes.lostWorkloads(view))
+                .distinct()
+                .toList();
         return Need.of(this, after.isEmpty() ? "workloads can be unavailable on Ready nodes" : "after " + after)
                 .inputs(new Inputs(String.join(",", except), PASSES, LIMIT_SECONDS))
                 .timeoutSeconds(LIMIT_SECONDS + 60)

@@ -2,8 +2,10 @@ package dev.kubeone.worker.rehearsal;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.catalog.releases.KubernetesVersion;
+import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.facts.UnlistedNodes;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.ControlPlane;
@@ -109,18 +111,23 @@ final class InitialState {
         return facts.hosts().stream().filter(host -> host.cluster().complete()).toList();
     }
 
-    /** Returns the manifest with only the hosts that are initially in the cluster. */
+    /** Returns the manifest with the hosts that are initially in the cluster, including those that the run removes. */
     KubeOneCluster installed() {
         var at = StartingCluster.at(version().orElseThrow(), manifest);
         return observed()
                 ? at.withHosts(
-                        ControlPlane.of(members(manifest.controlPlane().hosts())),
-                        new StaticWorkers(members(manifest.staticWorkers().hosts())))
+                        ControlPlane.of(members(manifest.controlPlane().hosts(), true)),
+                        new StaticWorkers(members(manifest.staticWorkers().hosts(), false)))
                 : at;
     }
 
-    private List<HostConfig> members(List<HostConfig> hosts) {
-        return hosts.stream()
+    private List<HostConfig> members(List<HostConfig> listed, boolean controlPlanes) {
+        var unlisted = new UnlistedNodes(manifest, facts);
+        var nodes = unlisted.nodes().stream()
+                .filter(node -> node.controlPlane() == controlPlanes)
+                .map(NodeFacts::name)
+                .toList();
+        return Stream.concat(listed.stream(), unlisted.hosts().stream().filter(host -> nodes.contains(host.hostname())))
                 .filter(host -> facts.host(host.displayName())
                         .filter(seen -> seen.cluster().complete())
                         .isPresent())

@@ -3,7 +3,9 @@ package dev.kubeone.worker.rehearsal;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClosedPorts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.ConnectionsRequest;
 import dev.kubeone.model.messages.FindingsRequest;
@@ -18,6 +20,7 @@ import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.workflows.contract.ObservationActivities;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -53,7 +56,9 @@ final class RecordedObservation implements ObservationActivities {
 
     @Override
     public HostFacts observeHost(HostRequest request) {
-        return record().flatMap(facts -> facts.host(request.host().displayName()))
+        return record().flatMap(facts -> facts.former()
+                        .factsOf(request.host())
+                        .or(() -> facts.host(request.host().displayName())))
                 .orElseGet(() -> models.observeHost(request));
     }
 
@@ -66,6 +71,11 @@ final class RecordedObservation implements ObservationActivities {
     @Override
     public ApiFacts observeApi(ApiRequest request) {
         return record().map(ClusterFacts::api).orElseGet(() -> models.observeApi(request));
+    }
+
+    @Override
+    public FormerHosts findFormerHosts(KubeOneCluster manifest) {
+        return recorded.map(ClusterFacts::former).orElse(FormerHosts.NONE).observed(List.of());
     }
 
     @Override

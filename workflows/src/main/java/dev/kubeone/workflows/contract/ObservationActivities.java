@@ -2,7 +2,9 @@ package dev.kubeone.workflows.contract;
 
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClosedPorts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.ConnectionsRequest;
 import dev.kubeone.model.messages.FindingsRequest;
@@ -39,6 +41,9 @@ public interface ObservationActivities {
 
     /** Returns facts from the Kubernetes API, or {@link ApiFacts#NONE} if no host is part of a cluster. */
     ApiFacts observeApi(ApiRequest request);
+
+    /** Returns the hosts that only the manifests of the cluster's earlier runs have. It contacts none of them. */
+    FormerHosts findFormerHosts(KubeOneCluster manifest);
 
     /** Computes the plan. Failed guards appear in it as blockers. */
     Plan plan(PlanRequest request);

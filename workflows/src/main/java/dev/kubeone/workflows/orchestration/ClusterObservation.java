@@ -4,7 +4,6 @@ import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClosedPorts;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.HostFacts;
-import dev.kubeone.model.facts.UnlistedNodes;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.ConnectionsRequest;
@@ -36,11 +35,13 @@ final class ClusterObservation {
     private final RunRecord run;
     private final Targets targets;
     private final HostObservations hosts;
+    private final UnlistedHosts unlisted;
 
     ClusterObservation(RunRecord run, Targets targets) {
         this.run = run;
         this.targets = targets;
         this.hosts = new HostObservations(targets);
+        this.unlisted = new UnlistedHosts(run.kind(), run.request(), hosts);
     }
 
     WorkerFacts worker() {
@@ -82,9 +83,11 @@ final class ClusterObservation {
                 return new Observed(seen, plan);
             }
         }
-        var api = api("cluster: observe API", new ApiRequest(manifest, facts, run.kind(), files, all, withoutProbePods))
-                .get();
-        var seen = withLeaving(new ClusterFacts(closed.get().addedTo(facts), api));
+        var former = unlisted.former(facts);
+        var request = new ApiRequest(
+                manifest, facts, run.kind(), files, all, withoutProbePods, former.serving(manifest.name()));
+        var api = api("cluster: observe API", request).get();
+        var seen = withLeaving(new ClusterFacts(closed.get().addedTo(facts), api, former));
         planning.run();
         return new Observed(seen, plan(seen));
     }
@@ -192,19 +195,11 @@ final class ClusterObservation {
                 && Workflow.getVersion(version, Workflow.DEFAULT_VERSION, 1) == 1;
     }
 
-    /** Adds the hosts to be removed, which are only known after the cluster's nodes have been listed. */
     private ClusterFacts withLeaving(ClusterFacts facts) {
-        if (!run.kind().needs(RunKind.Facts.LEAVING_HOSTS)
-                || !run.request().options().removeHosts()) {
-            return facts;
-        }
-        var leaving = new UnlistedNodes(run.request().manifest(), facts).hosts();
-        targets.leaving(leaving);
-        run.leaving(leaving);
-        return new ClusterFacts(
-                Stream.concat(facts.hosts().stream(), hosts.at(leaving).stream())
-                        .toList(),
-                facts.api());
+        return unlisted.withLeaving(facts, leaving -> {
+            targets.leaving(leaving);
+            run.leaving(leaving);
+        });
     }
 
     private Plan plan(ClusterFacts facts) {
@@ -224,8 +219,7 @@ final class ClusterObservation {
     void recordManifest(Plan plan) {
         var digests = plan.manifests();
         if (digests != null && digests.needRecording()) {
-            var record =
-                    new ManifestRecord(run.request().manifest().controlPlane().hosts(), digests.wanted());
+            var record = new ManifestRecord(targets.controlPlanes(run.steps()), digests.wanted());
             HostObservations.begin(
                             "cluster: record the applied manifest",
                             activities -> Async.procedure(activities::recordManifest, record))

@@ -125,7 +125,7 @@ final class PlanRunner {
                 .fence(run.startedAtMs())
                 .step(step)
                 .target(targets.of(step))
-                .controlPlanes(targets.controlPlanes())
+                .controlPlanes(targets.controlPlanes(run.steps()))
                 .workers(
                         step.name().equals(WORKLOAD_GATE)
                                 ? targets.suspects(run.steps().inState(StepState.DONE))

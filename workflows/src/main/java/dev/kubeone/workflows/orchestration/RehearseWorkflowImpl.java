@@ -35,11 +35,14 @@ public final class RehearseWorkflowImpl implements RehearseWorkflow {
             return new ClusterFacts(List.of(), ApiFacts.NONE);
         }
         var manifest = request.run().manifest();
-        var hosts = new HostObservations(new Targets(manifest)).at(manifest.hosts());
-        var question =
-                new ApiRequest(manifest, hosts, request.kind(), request.run().files());
+        var observations = new HostObservations(new Targets(manifest));
+        var unlisted = new UnlistedHosts(request.kind(), request.run(), observations);
+        var hosts = observations.at(manifest.hosts());
+        var former = unlisted.former(hosts);
+        var question = new ApiRequest(
+                manifest, hosts, request.kind(), request.run().files(), false, false, former.serving(manifest.name()));
         var api = HostObservations.begin("cluster: observe API", look -> Async.function(look::observeApi, question))
                 .get();
-        return new ClusterFacts(hosts, api);
+        return unlisted.withLeaving(new ClusterFacts(hosts, api, former), leaving -> {});
     }
 }

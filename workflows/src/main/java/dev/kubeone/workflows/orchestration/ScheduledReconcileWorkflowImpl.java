@@ -17,13 +17,17 @@ import io.temporal.failure.ChildWorkflowFailure;
 import io.temporal.workflow.Workflow;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Set;
 
 /** Implements {@link ScheduledReconcileWorkflow}. */
 public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileWorkflow {
     @Override
     public String fire(ScheduledRequest request) {
         refuseIfOutdated(request.run().manifest().name());
-        var run = withinWindows(request.run());
+        var options = request.run().options();
+        var run = options.awaitReplacement()
+                ? request.run().with(options.withFix(Set.of()))
+                : withinWindows(request.run());
         try {
             var outcome = outcome(Workflow.newChildWorkflowStub(
                             ReconcileWorkflow.class,
@@ -33,7 +37,9 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
             var opensAtMs = run.options().reportUntilMs();
             return outcome
                     + (opensAtMs == 0 ? "" : "; drift repair is deferred until " + Instant.ofEpochMilli(opensAtMs))
-                    + (request.patches() ? "; " + patch(request.patch(Workflow.currentTimeMillis())) : "");
+                    + (request.patches() && !options.awaitReplacement()
+                            ? "; " + patch(request.patch(Workflow.currentTimeMillis()))
+                            : "");
         } catch (ChildWorkflowFailure e) {
             if (e.getCause() instanceof WorkflowExecutionAlreadyStarted) {
                 return "not started: " + request.run().manifest().name() + " is locked by another run";

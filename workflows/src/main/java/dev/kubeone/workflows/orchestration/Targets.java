@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Resolves the host that a step runs on. */
 final class Targets {
@@ -23,6 +24,7 @@ final class Targets {
     private final KubeOneCluster manifest;
     private final Map<String, HostConfig> byName = new LinkedHashMap<>();
     private final List<HostConfig> controlPlanes = new ArrayList<>();
+    private List<HostConfig> leaving = List.of();
 
     Targets(KubeOneCluster manifest) {
         this.manifest = manifest;
@@ -36,12 +38,18 @@ final class Targets {
 
     /** Adds the hosts to be removed, which have steps although they are no longer in the manifest. */
     void leaving(List<HostConfig> hosts) {
+        leaving = hosts;
         hosts.forEach(host -> byName.putIfAbsent(host.displayName(), host));
     }
 
-    /** Returns the manifest's control planes, leader first. */
-    List<HostConfig> controlPlanes() {
-        return controlPlanes;
+    /** Returns the manifest's control planes, leader first, followed by those that have yet to leave etcd. */
+    List<HostConfig> controlPlanes(StepRecords steps) {
+        var members = leaving.stream()
+                .filter(host -> steps.find(host.displayName() + "/ResetHost")
+                        .filter(reset -> !reset.started()
+                                && "remove".equals(reset.step().inputs().get("ETCD_MEMBER")))
+                        .isPresent());
+        return Stream.concat(controlPlanes.stream(), members).toList();
     }
 
     /** Returns the workers that a failing gate may diagnose, starting with the one that was changed last. */

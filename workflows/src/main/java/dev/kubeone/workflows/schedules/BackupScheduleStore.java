@@ -19,7 +19,7 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DataConverterException;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The backup schedules on the Temporal server. They are separate from the schedules that reconcile. */
 public final class BackupScheduleStore {
@@ -71,10 +71,14 @@ public final class BackupScheduleStore {
         }
     }
 
-    /** Gives the cluster's schedule, if it has one, the manifest that a run has applied. */
-    void follow(String cluster, String taskQueue, Supplier<KubeOneCluster> manifest, ScheduleProofs proofs) {
+    /** Changes the manifest of the cluster's schedule, if it has one, on behalf of a run. */
+    void follow(String cluster, String taskQueue, UnaryOperator<KubeOneCluster> change, ScheduleProofs proofs) {
         store.find(cluster, taskQueue)
-                .ifPresent(found -> store.change(found, current -> following(current, manifest.get(), proofs)));
+                .ifPresent(found -> store.change(
+                        found,
+                        current -> request(current)
+                                .map(request -> following(current, change.apply(request.manifest()), proofs))
+                                .orElse(current)));
     }
 
     private StoredSchedule following(StoredSchedule schedule, KubeOneCluster manifest, ScheduleProofs proofs) {

@@ -3,6 +3,7 @@ package dev.kubeone.workflows.schedules;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduleUpdateRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
@@ -24,6 +25,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,12 +81,21 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
 
     @Override
     public void markScheduleOutdated() {
+        var start = ownStart();
+        var run = start.input(RunRequest.class);
+        if (run.options().removeHosts()) {
+            // Until the run succeeds, the cluster can be on the control planes of either manifest.
+            updateBackupSchedule(own ->
+                    own.withMoreControlPlanes(run.manifest().controlPlane().hosts()));
+        }
         withSchedule(schedule -> {
-            var start = ownStart();
             if (Names.runKind(start.type()).filter(RunKind::removesCluster).isPresent()) {
                 return store.change(schedule, now -> marked(now, RunName.of(start) + " removes the cluster"));
             }
-            var own = digest.apply(start.input(RunRequest.class));
+            if (losesHosts(schedule, run) && reportUntilReplaced(schedule)) {
+                return schedule;
+            }
+            var own = digest.apply(run);
             var reason = RunName.of(start) + " has a different manifest and has not succeeded";
             return store.change(
                     schedule,
@@ -98,25 +109,43 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
         });
     }
 
+    private static boolean losesHosts(StoredSchedule schedule, RunRequest run) {
+        return run.options().removeHosts()
+                && schedule.request()
+                        .filter(request -> !request.manifest().hosts().stream().allMatch(run.manifest()::hasMachine))
+                        .isPresent();
+    }
+
+    /** Gives the schedule the run's manifest, with which it only reports drift. Returns false if that is not allowed. */
+    private boolean reportUntilReplaced(StoredSchedule schedule) {
+        try {
+            store.change(schedule, now -> following(now, signedStart(), List.of(), true));
+            return true;
+        } catch (NotProvenException | OperatorException refused) {
+            LOG.warn("{}: the schedule keeps its previous manifest: {}", info().getWorkflowId(), refused.getMessage());
+            return false;
+        }
+    }
+
     private static StoredSchedule marked(StoredSchedule schedule, String reason) {
         return schedule.outdatedMark().isPresent() ? schedule : schedule.withOutdatedMark(reason);
     }
 
     @Override
     public boolean updateSchedule(ScheduleUpdateRequest request) {
-        updateBackupSchedule();
+        updateBackupSchedule(own -> signedStart().input(RunRequest.class).manifest());
         return withSchedule(schedule -> update(schedule, signedStart(), request.remainingDrift()))
                 .orElse(true);
     }
 
     /** A backup with the previous manifest is better than none, so the schedule continues if this fails. */
-    private void updateBackupSchedule() {
+    private void updateBackupSchedule(UnaryOperator<KubeOneCluster> change) {
         try {
             new BackupScheduleStore(client)
                     .follow(
                             Names.clusterOfWorkflow(info().getWorkflowId()),
                             info().getActivityTaskQueue(),
-                            () -> signedStart().input(RunRequest.class).manifest(),
+                            change,
                             proofs);
         } catch (NotProvenException | OperatorException | StatusRuntimeException failed) {
             LOG.warn(
@@ -128,7 +157,7 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
 
     private boolean update(StoredSchedule schedule, RunStart start, List<DriftKind> remainingDrift) {
         try {
-            store.change(schedule, now -> following(now, start, remainingDrift));
+            store.change(schedule, now -> following(now, start, remainingDrift, false));
             return true;
         } catch (NotProvenException refused) {
             return keep(schedule, start, refused.getMessage());
@@ -144,11 +173,13 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
         return false;
     }
 
-    private StoredSchedule following(StoredSchedule schedule, RunStart start, List<DriftKind> remainingDrift) {
+    private StoredSchedule following(
+            StoredSchedule schedule, RunStart start, List<DriftKind> remainingDrift, boolean replacing) {
         var options = schedule.request()
                 .orElseThrow(() -> refused("the schedule does not start a reconciliation of this cluster"))
                 .run()
-                .options();
+                .options()
+                .whileReplacingHosts(replacing);
         var unapplied = remainingDrift.stream().filter(options.fix()::contains).findFirst();
         if (unapplied.isPresent()) {
             throw refused("the run left drift in " + unapplied.get() + ", which the schedule would fix unapproved");

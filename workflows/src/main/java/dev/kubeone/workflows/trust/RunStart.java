@@ -2,6 +2,7 @@ package dev.kubeone.workflows.trust;
 
 import dev.kubeone.workflows.payloads.LargePayloads;
 import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.WorkflowExecutionStartedEventAttributes;
 import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryRequest;
 import io.temporal.client.WorkflowClient;
@@ -35,6 +36,11 @@ public record RunStart(WorkflowExecutionStartedEventAttributes event, Instant ti
                         .build(),
                 Instant.ofEpochSecond(first.getEventTime().getSeconds()),
                 options.getDataConverter());
+    }
+
+    /** A worker completes no activity of a run whose signature it refuses. */
+    public static boolean accepted(WorkflowClient client, String workflow, String run) {
+        return client.streamHistory(workflow, run).anyMatch(HistoryEvent::hasActivityTaskCompletedEventAttributes);
     }
 
     public String type() {

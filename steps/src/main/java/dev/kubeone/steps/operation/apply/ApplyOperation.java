@@ -24,6 +24,10 @@ public final class ApplyOperation implements Operation {
     public List<Guard> guards(ClusterView view) {
         var repair = new Repair(view);
         var after = repair.after();
+        var replaceable = new ControlPlanesReplaceable();
+        if (!replaceable.blockers(after).isEmpty()) {
+            return repair.guards(List.of(replaceable));
+        }
         var guards = Stream.concat(guardsAfter(after).stream(), Stream.of(new LocalVolumes()))
                 .toList();
         return repair.guards(EndpointChange.guards(after, guards));

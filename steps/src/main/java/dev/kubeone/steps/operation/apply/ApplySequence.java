@@ -8,15 +8,12 @@ import dev.kubeone.steps.operation.adopt.AdoptSequence;
 import dev.kubeone.steps.operation.install.InstallSequence;
 import dev.kubeone.steps.operation.upgrade.UpgradeSequence;
 import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.repair.MixedEtcd;
 import dev.kubeone.steps.repair.Repair;
 import dev.kubeone.steps.sequence.AfterOutage;
 import dev.kubeone.steps.sequence.ClusterFindings;
 import dev.kubeone.steps.sequence.EndpointChange;
-import dev.kubeone.steps.sequence.LeavingHosts;
 import dev.kubeone.steps.step.Step;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Converges a cluster to its manifest in one plan. {@link #outline} lists the phases in their order. */
@@ -46,7 +43,7 @@ public final class ApplySequence implements Sequence {
                         adoption.steps(),
                         install.steps(),
                         upgrade.steps(),
-                        LeavingHosts.steps(),
+                        HostRemoval.steps(),
                         Repair.steps(),
                         AfterOutage.steps(),
                         endpoint.steps())
@@ -68,6 +65,7 @@ public final class ApplySequence implements Sequence {
         phases.adoptHosts();
         // A joining kubelet must not be newer than an API server.
         phases.upgradeNodes();
+        phases.prepareRemovals();
         phases.configureAndJoinHosts();
         phases.checkCluster();
         phases.removeHosts();
@@ -87,10 +85,13 @@ public final class ApplySequence implements Sequence {
         private Needs needs = new Needs(false, false, false);
         private boolean deletesNodes;
 
+        private HostRemoval removal;
+
         Phases(ClusterView observed) {
             view = onlyDrift ? MixedEtcd.reliable(observed) : observed;
             configured = view;
             outline = new OutlineBuilder(view);
+            removal = new HostRemoval(view, outline, install);
         }
 
         void repairControlPlanes() {
@@ -100,6 +101,7 @@ public final class ApplySequence implements Sequence {
                 deletesNodes = repair.deletesNodes();
                 view = repair.after();
                 needs = Needs.of(view);
+                removal = new HostRemoval(view, outline, install);
             }
         }
 
@@ -127,20 +129,26 @@ public final class ApplySequence implements Sequence {
             configured = needs.joins() ? upgraded : upgraded.only(nodes().hosts());
         }
 
+        void prepareRemovals() {
+            removal.begin();
+        }
+
         void configureAndJoinHosts() {
-            install.complete(configured, outline.at(configured, ""), needs.upgrades());
+            install.complete(configured, outline.at(configured, ""), needs.upgrades(), removal.successors());
         }
 
         void checkCluster() {
-            var joined = needs.joins() ? InstallSequence.waiting(view) : List.<HostView>of();
-            if (needs.joins()) {
-                install.checkJoined(outline, joined);
+            var present = configured.without(removal.successors());
+            var joined = Stream.concat(InstallSequence.waiting(present).stream(), removal.joinedEarlier().stream())
+                    .toList();
+            if (needs.joins() || !joined.isEmpty()) {
+                install.checkJoined(outline.at(present, ""), joined);
             }
-            install.checkDeployed(configured, outline, joined);
+            install.checkDeployed(configured, outline.at(configured, ""), joined);
         }
 
         void removeHosts() {
-            new LeavingHosts(view).outline(outline);
+            removal.finish();
         }
 
         void awaitWorkloads() {
@@ -152,7 +160,8 @@ public final class ApplySequence implements Sequence {
         }
 
         void reportFindings() {
-            ClusterFindings.of(needs.joins() ? nodes() : view).forEach(outline::found);
+            ClusterFindings.of(needs.joins() ? nodes().without(view.standIns()) : view)
+                    .forEach(outline::found);
         }
 
         private ClusterView nodes() {

@@ -51,7 +51,7 @@ public final class InstallSequence implements Sequence {
                     .end()
                     .outline();
         }
-        complete(view.fixingAll(), outline, false);
+        complete(view.fixingAll(), outline, false, List.of());
         // Check the whole cluster after any change. Skip the checks if nothing changes.
         if (!outline.nothingYet() || !view.hosts().stream().allMatch(InstallSequence::ready)) {
             outline.stage("Check the cluster")
@@ -75,15 +75,16 @@ public final class InstallSequence implements Sequence {
      * Configures the existing nodes, then joins the other hosts, which inherit the cluster's configuration.
      *
      * @param moved whether an earlier part of the plan upgraded the control plane nodes and planned a gate after each
+     * @param later control planes that are prepared, but left to {@link #joinPrepared}
      */
-    public void complete(ClusterView view, OutlineBuilder outline, boolean moved) {
+    public void complete(ClusterView view, OutlineBuilder outline, boolean moved, List<HostView> later) {
         var waiting = waiting(view);
         var nodes = view.only(
                 view.hosts().stream().filter(host -> !waiting.contains(host)).toList());
         var drift = new Drift(gate, nodes, outline, moved);
         drift.hosts();
         var stage = outline.stage("Prepare hosts, join them, deploy addons");
-        joining.lanes(view, stage, waiting);
+        joining.lanes(view, stage, waiting, later);
         if (view.toInitialise().isPresent()) {
             joining.afterInit(view, stage.lane("addons"))
                     .clusterSteps(Features.onCluster())
@@ -91,12 +92,30 @@ public final class InstallSequence implements Sequence {
             stage.end();
         } else {
             stage.end();
-            new Drift(gate, view, outline, moved).afterJoins();
+            new Drift(gate, view.without(later), outline, moved).afterJoins();
             drift.cluster();
         }
         if (view.toInitialise().isPresent() || view.facts().api().reachable()) {
             new MachineStages(view, outline).outline();
         }
+    }
+
+    /**
+     * Joins a control plane and checks it.
+     *
+     * @param view without the control planes that join after it
+     * @param members the number of etcd members afterwards
+     */
+    public OutlineBuilder.LaneBuilder joinPrepared(
+            OutlineBuilder.LaneBuilder lane, ClusterView view, HostView host, int members) {
+        return joining.join(lane, host)
+                .planned(gate.planned(view, host, members, "join"))
+                .planned(cloudNodes
+                        .needed(view.only(List.of(host)))
+                        .map(step -> step.toBuilder()
+                                .id(step.id() + "/" + host.name())
+                                .build()))
+                .hostSteps(List.of(podNetwork), host);
     }
 
     /** Whether the run stops after it has prepared the hosts that are not nodes yet. */
@@ -118,6 +137,10 @@ public final class InstallSequence implements Sequence {
                 .end()
                 .eachHost(hosts, List.of(podNetwork))
                 .end();
+    }
+
+    public void checkPolicies(OutlineBuilder outline, HostView joined) {
+        checks.policies(outline, List.of(joined));
     }
 
     /** @see ComponentChecks#deployed */

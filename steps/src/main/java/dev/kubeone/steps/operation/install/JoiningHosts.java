@@ -29,11 +29,15 @@ final class JoiningHosts {
         joinWorker = own.add(new JoinWorker());
     }
 
-    /** @param hosts the hosts to join */
-    void lanes(ClusterView view, OutlineBuilder.StageBuilder stage, Collection<HostView> hosts) {
+    /**
+     * @param hosts the hosts to join
+     * @param later control planes that are only prepared
+     */
+    void lanes(ClusterView view, OutlineBuilder.StageBuilder stage, Collection<HostView> hosts, List<HostView> later) {
         var first = view.toInitialise();
         first.ifPresent(host -> lane(stage, host, List.of(init)).end());
-        controlPlanes(view, stage, hosts);
+        controlPlanes(view.without(later), stage, hosts);
+        later.forEach(host -> prepared(stage, host).end());
         for (var host : view.workers()) {
             if (hosts.contains(host)) {
                 prepared(stage, host)
@@ -61,16 +65,17 @@ final class JoiningHosts {
             if (first.filter(host::equals).isPresent() || !hosts.contains(host)) {
                 continue;
             }
-            prepared(stage, host)
-                    .after(init, first)
-                    .after(joinControlPlane, previous)
-                    .hostSteps(List.of(joinControlPlane), host)
-                    .hostSteps(Features.onHosts(Phase.MEMBER), host)
+            join(prepared(stage, host).after(init, first).after(joinControlPlane, previous), host)
                     .end();
             if (!host.member()) {
                 previous = Optional.of(host);
             }
         }
+    }
+
+    OutlineBuilder.LaneBuilder join(OutlineBuilder.LaneBuilder lane, HostView controlPlane) {
+        return lane.hostSteps(List.of(joinControlPlane), controlPlane)
+                .hostSteps(Features.onHosts(Phase.MEMBER), controlPlane);
     }
 
     private static OutlineBuilder.LaneBuilder lane(

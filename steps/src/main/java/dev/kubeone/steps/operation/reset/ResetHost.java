@@ -35,6 +35,7 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
      * @param apiGoesOn whether other control plane nodes continue to serve the cluster
      * @param binaries "remove" or "keep"
      * @param silent whether the host was unreachable during planning
+     * @param apiEndpoint HOST:PORT, which must respond without this host if the API goes on
      */
     public record Inputs(
             String cluster,
@@ -43,7 +44,8 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
             boolean nodeKnown,
             String podSubnets,
             String binaries,
-            boolean silent) {}
+            boolean silent,
+            Optional<String> apiEndpoint) {}
 
     @Override
     public String title() {
@@ -61,8 +63,8 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
     }
 
     /** Plans the step for a host that is removed from a running cluster. */
-    public Optional<PlannedStep> leaving(ClusterView view, HostView host) {
-        return planned(view, host, host.controlPlane(), host.controlPlane());
+    public Optional<PlannedStep> leaving(ClusterView view, HostView host, boolean leavesEtcd) {
+        return planned(view, host, leavesEtcd, host.controlPlane());
     }
 
     private Optional<PlannedStep> planned(ClusterView view, HostView host, boolean leavesEtcd, boolean apiGoesOn) {
@@ -77,7 +79,9 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
                                 host.node() != null,
                                 podSubnets(view),
                                 view.options(RunKind.ResetOptions.class).removeBinaries() ? "remove" : "keep",
-                                !host.facts().reachable()))
+                                !host.facts().reachable(),
+                                Optional.of(view.manifest().controlPlaneEndpoint())
+                                        .filter(any -> apiGoesOn)))
                         .timeoutSeconds(900)
                         .attempts(3)
                         .skippable()
@@ -91,12 +95,14 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
                 .with(
                         "etcd/etcd.sh",
                         "etcd/leadership.sh",
+                        "etcd/remove-member.sh",
                         "firewall/firewall.sh",
                         "kubelet/static-pods.sh",
                         "join/earlier-node.sh",
                         "balancer/built-in.sh",
                         "watchdog/unit.sh",
-                        "operation/reset/functions.sh")
+                        "operation/reset/functions.sh",
+                        "operation/reset/leave.sh")
                 .then(Script.file("operation/reset/network.sh"))
                 .then(Script.file("operation/reset/files.sh"));
     }

@@ -4,6 +4,7 @@
 #          ETCD_MEMBER   remove: remove this host's etcd member first; leave: skip the removal
 #          NODE_KNOWN    true: the API lists the host as a node; otherwise only the marker file proves ownership
 #          API_GOES_ON   true: other API servers remain, so this one shuts down gracefully first
+#          API_ENDPOINT  HOST:PORT, which must respond without this host; optional
 #          POD_SUBNETS   the cluster's pod subnets, separated by spaces
 #          BINARIES      remove: also remove packages, binaries and repositories; or keep
 # Family:  remove_packages <package…>   removes the installed packages and their repository files
@@ -23,6 +24,19 @@ if [[ -s $KUBEONE_STATE/cluster || $NODE_KNOWN == true ]]; then marked=true; fi
 if [[ $marked == false ]] && { [[ -e /etc/kubernetes/admin.conf || -e /etc/kubernetes/kubelet.conf ]] ||
   has_control_plane || holds /var/lib/etcd; }; then
   fail "the host belongs to a Kubernetes cluster that kubeone did not create" "remove the host from this manifest, or run kubeadm reset on it"
+fi
+
+# ---- Leave a cluster that keeps running. Nothing is deleted before, so the host returns to service if that fails. kubeadm removes
+# a member that is not running.
+member=$ETCD_MEMBER
+if [[ ${API_GOES_ON:-false} == true && -e /etc/kubernetes/manifests/etcd.yaml ]]; then
+  trap return_to_service EXIT
+  stop_serving
+  if [[ $member == remove ]] && own_id=$(etcd_status member_id 2>/dev/null); then
+    leave_etcd "$own_id"
+    member=removed
+  fi
+  trap - EXIT
 fi
 
 spare_others_in_etcd
@@ -86,23 +100,6 @@ fi
 if [[ -z $others ]] && has dockerd; then others=docker; fi
 if [[ -z $others && $marked == false && ! -e $CONTAINERD_REPOSITORY_FILE ]]; then
   others="an unknown client"
-fi
-
-# ---- Stop the API server gracefully, so that load balancers remove it and open requests finish. It needs its etcd member until then.
-# The kubelet stops first, so that the API keeps the pod through which kubeadm finds the member.
-member=$ETCD_MEMBER
-no_api_server() { ! pgrep -x kube-apiserver >/dev/null; }
-if [[ ${API_GOES_ON:-false} == true && -e /etc/kubernetes/manifests/kube-apiserver.yaml ]] && has kubeadm &&
-  systemctl is-active --quiet kubelet; then
-  systemctl stop kubelet
-  pkill -f '^kube-apiserver .*=/etc/kubernetes/' || true
-  wait_until 120 "the API server to exit" no_api_server
-  # A leader that is removed does not hand over, and writes are lost until the others notice.
-  hand_over_leadership
-  if [[ $member == remove ]] && timeout 120 kubeadm reset phase remove-etcd-member </dev/null; then
-    changed "etcd member removed"
-    member=removed
-  fi
 fi
 
 # ---- kubeadm reset: the etcd member, static pods and containers

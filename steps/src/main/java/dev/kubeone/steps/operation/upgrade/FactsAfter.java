@@ -44,7 +44,7 @@ final class FactsAfter {
         var hosts = at.facts().hosts().stream()
                 .map(facts -> views.containsKey(facts.host()) ? host(views.get(facts.host())) : facts)
                 .toList();
-        return new ClusterFacts(hosts, api(at.facts().api()));
+        return at.facts().with(hosts, api(at.facts().api()));
     }
 
     private HostFacts host(HostView view) {

@@ -1,0 +1,60 @@
+package dev.kubeone.lab.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kubeone.lab.ApiProbe;
+import dev.kubeone.lab.HostScan;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** One run replaces every control plane and the worker node, while the worker is killed during a join and during a removal. */
+final class ReplaceAllHosts extends Scenario {
+
+    private static final String PLACEMENTS = "get events --field-selector reason=Scheduled -o json"
+            + " | jq -r '.items[].message | select(contains(\"default/guarded-\"))'";
+
+    @Override
+    void run() {
+        var oldControlPlanes = List.copyOf(cluster.controlPlanes);
+        var old = Stream.concat(oldControlPlanes.stream(), cluster.workers.stream())
+                .toList();
+        var placed = kubectl(PLACEMENTS).lines().toList();
+        for (var n = 0; n < oldControlPlanes.size(); n++) {
+            cluster.controlPlanes.set(n, started(hosts.controlPlane(4 + n), "control-plane", 5 + n));
+        }
+        cluster.workers.set(0, started(hosts.worker(2), "worker", 8));
+        invariants.follow(Stream.concat(oldControlPlanes.stream(), cluster.controlPlanes.stream())
+                .toList());
+
+        assertThat(shown(BLOCKED, "apply", "-y")).contains("[FormerCluster]", "--remove-hosts", "start-reset");
+        assertThat(lab.client("kubeconfig", cluster.name()).mustSucceed().output())
+                .contains("client-key-data");
+        succeed("backup", "create");
+        shown(0, "plan", "--remove-hosts");
+        try (var probe = new ApiProbe(hosts, 5)) {
+            killingAt(List.of("JoinControlPlane", "ResetHost"), "apply", "--remove-hosts");
+
+            System.out.println("  " + probe.summary() + " " + probe.failed());
+            assertThat(probe.failedExceptAt(hosts.etcdElections(controlPlane(1))))
+                    .as("load balancer log:%n%s", hosts.balancerLog())
+                    .isEmpty();
+        }
+        System.out.println(lab.client("history", cluster.name()).mustSucceed().output());
+
+        assertThat(kubectl(PLACEMENTS).lines().filter(event -> !placed.contains(event)))
+                .as("the nodes of evicted pods")
+                .hasSize(3)
+                .noneMatch(event -> old.stream().anyMatch(event::endsWith));
+        assertThat(old).flatMap(new HostScan(hosts)::findings).isEmpty();
+        old.forEach(host -> hosts.lab("host", "down", host));
+    }
+
+    private String started(String host, String role, int offset) {
+        hosts.lab(Map.of("LAB_ROLE", role), "host", "up", host, cluster.address(offset));
+        if (cluster.text().contains("virtualIP")) {
+            hosts.addDistributionSource(host);
+        }
+        return host;
+    }
+}

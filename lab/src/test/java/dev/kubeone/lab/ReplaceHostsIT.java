@@ -26,7 +26,6 @@ class ReplaceHostsIT {
 
     private static final int REFUSED = 21;
     private static final int WAITING = 23;
-    private static final int DRIFT = 25;
 
     private static SimulatedSite site;
 
@@ -77,7 +76,7 @@ class ReplaceHostsIT {
                 "apply --remove-hosts");
 
         assertReachable();
-        assertEnds(site.client("drift", CLUSTER), DRIFT, "node cp-11 matches no host in the manifest");
+        assertEnds(site.client("drift", CLUSTER), REFUSED, "still runs on cp-11");
         site.fire();
         assertThat(firing()).isEqualTo("NOTHING_TO_DO");
     }
@@ -92,9 +91,10 @@ class ReplaceHostsIT {
                 "Remove control plane cp-11 (then 3 etcd members)",
                 "w-14 | w-15");
         assertEnds(
-                site.client("rehearse", "--remove-hosts"),
+                site.client("rehearse", "--remove-hosts", "--held", "w-14"),
                 0,
                 "the current state of the hosts",
+                "w-14: drain the node",
                 "Remove workers, batch 2 of 2");
     }
 

@@ -220,7 +220,13 @@ final class StepHarness {
                 .toList();
         var former = new FormerHosts(formerHosts, missing, added, observe.apply(missing));
         var api = look.observeApi(new ApiRequest(
-                manifest, hosts, kind, ExampleCluster.addons(), false, false, former.serving(manifest.name())));
+                manifest,
+                hosts,
+                kind,
+                ExampleCluster.addons(),
+                false,
+                false,
+                options.reachUnlistedHosts() ? former.serving(manifest.name()) : List.of()));
         leaving = options.removeHosts()
                 ? new UnlistedNodes(manifest, new ClusterFacts(hosts, api, former)).hosts()
                 : List.of();

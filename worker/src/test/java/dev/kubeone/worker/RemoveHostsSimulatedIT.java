@@ -49,7 +49,12 @@ class RemoveHostsSimulatedIT {
             assertThat(part.steps())
                     .extracting(step -> step.id())
                     .containsExactly(
-                            "cp-3/DrainNode", "cp-3/ResetHost", "cp-3/RemoveNode", "cp-1/CheckControlPlane/cp-3");
+                            "cluster/SnapshotEtcd",
+                            "cp-3/DrainNode",
+                            "cp-3/ResetHost",
+                            "cp-3/RemoveNode",
+                            "cp-1/CheckControlPlane/cp-3",
+                            "cluster/CheckWorkloads/cp-3");
 
             Files.delete(dead);
             assertThat(apply(site, fewer, true).state()).isEqualTo(RunState.DONE);

@@ -64,7 +64,7 @@ public abstract class Chain {
             Files.createDirectories(folder);
             hosts.start();
         } else if (!Files.exists(folder.resolve(name() + ".yaml"))
-                || !hosts.lab("list").contains(hosts.controlPlane(1))) {
+                || !hosts.lab("list").contains(hosts.controlPlane(1).replaceFirst("1$", ""))) {
             throw new IllegalStateException(
                     "no cluster of this chain was kept. To keep one, run: LAB_KEEP=1 " + command(""));
         }

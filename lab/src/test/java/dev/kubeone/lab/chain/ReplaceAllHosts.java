@@ -40,12 +40,17 @@ final class ReplaceAllHosts extends Scenario {
                     .as("load balancer log:%n%s", hosts.balancerLog())
                     .isEmpty();
         }
-        System.out.println(lab.client("history", cluster.name()).mustSucceed().output());
 
         assertThat(kubectl(PLACEMENTS).lines().filter(event -> !placed.contains(event)))
                 .as("the nodes of evicted pods")
                 .hasSize(3)
                 .noneMatch(event -> old.stream().anyMatch(event::endsWith));
+        // The run's snapshot is not encrypted, and later scenarios search the worker's state for plain text.
+        var snapshot = invariants.backups().get(0);
+        assertThat(snapshot.path("kind").asText()).isEqualTo("SNAPSHOT");
+        assertThat(snapshot.path("member").asText()).isIn(oldControlPlanes);
+        lab.client("backup", "delete", snapshot.path("name").asText(), "--cluster", cluster.name(), "-y")
+                .mustSucceed();
         assertThat(old).flatMap(new HostScan(hosts)::findings).isEmpty();
         old.forEach(host -> hosts.lab("host", "down", host));
     }

@@ -102,6 +102,11 @@ public record RunOptions(
         return own.containsKey(REPLACING);
     }
 
+    /** Whether the run uses hosts that are not in its manifest, which a signer's limits must allow. */
+    public boolean reachUnlistedHosts() {
+        return removeHosts || awaitReplacement();
+    }
+
     /**
      * Limits an approval in advance.
      *

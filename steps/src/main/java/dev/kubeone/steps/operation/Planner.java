@@ -108,7 +108,9 @@ public final class Planner {
         if (!upgradeFirst.blockers(view).isEmpty() && !operation.acceptsOldRelease(view)) {
             return List.of(upgradeFirst);
         }
-        var common = operation.onlyReports(view) ? Stream.<Guard>of() : Stream.of(StorageCheck.STORAGE.directory());
+        var common = operation.onlyReports(view)
+                ? Stream.<Guard>of()
+                : Stream.of(elsewhere, StorageCheck.STORAGE.directory());
         return Stream.concat(common, operation.guards(view).stream()).toList();
     }
 

@@ -39,11 +39,12 @@ public final class FormerCluster implements Guard {
     }
 
     private static String toReplace(ClusterView view) {
-        if (!view.facts().api().reachable()) {
+        var serving = view.facts().former().serving(view.manifest().name());
+        if (serving.isEmpty() || (view.removesHosts() && !view.facts().api().reachable())) {
             return "its API is unavailable, so repair it with the previous manifest before you replace its hosts, or power them off";
         }
         var reused = view.controlPlanes().stream()
-                .filter(host -> host.node() != null)
+                .filter(host -> host.node() != null || serving.stream().anyMatch(old -> old.isCalled(host.nodeName())))
                 .map(HostView::nodeName)
                 .toList();
         return "to replace its hosts, "

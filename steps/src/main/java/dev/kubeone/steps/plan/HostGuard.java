@@ -41,7 +41,7 @@ public abstract class HostGuard implements Guard {
 
             @Override
             public List<String> warnings(ClusterView view) {
-                return own.warnings(view);
+                return own.warnings(view.without(view.standIns()));
             }
         };
     }

@@ -97,7 +97,7 @@ public final class Repair {
             }
             hosts.planned(RESET.planned(defect.host(), defect.why()));
             if (defect.drains()) {
-                // The workload gates before the next drain would wait for this node's pods.
+                // The node is gone, and the workload gates pass, before the next one is drained.
                 hosts.planned(removal(defect.host().nodeName(), on));
             }
         });

@@ -18,6 +18,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.plan.FormerCluster;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -383,8 +384,9 @@ class ExistingHostsTest {
     void refusesEndpointOfAnotherCluster() {
         assertThat(blockers(plan(Example.manifest(), CheckFact.of("endpoint.apiResponds", "https://192.0.2.10:6443"))))
                 .containsExactly(
-                        "the API server of another cluster responds at the endpoint 192.0.2.10:6443 → choose another"
-                                + " apiEndpoint, or point the load balancer at the hosts in this manifest");
+                        "an API server that is on none of the manifest's hosts responds at the endpoint 192.0.2.10:6443 → if it"
+                                + " belongs to another cluster, choose another apiEndpoint, or point the load balancer at the hosts"
+                                + " in this manifest; " + FormerCluster.IF_OWN);
     }
 
     @Test

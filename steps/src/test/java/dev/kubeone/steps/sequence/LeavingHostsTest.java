@@ -7,6 +7,7 @@ import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.facts.SafetyFacts;
 import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.HostConfig;
@@ -24,6 +25,7 @@ import dev.kubeone.steps.operation.reconcile.ReconcileOperation;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,18 +39,20 @@ class LeavingHostsTest {
                     new StaticWorkers(List.of()));
 
     @Test
-    void removesWorkersFirstAndGatesEachControlPlane() {
+    void removesControlPlanesFirstAndHasGatesAfterEachHost() {
         var outline = outline(FEWER, facts(UpgradeExample.at("1.34.4"), ETCD));
 
         assertThat(leaving(outline))
                 .containsExactly(
-                        "w-1/DrainNode",
-                        "w-1/ResetHost",
-                        "w-1/RemoveNode",
                         "cp-3/DrainNode",
                         "cp-3/ResetHost",
                         "cp-3/RemoveNode",
-                        "cp-1/CheckControlPlane/cp-3");
+                        "cp-1/CheckControlPlane/cp-3",
+                        "cluster/CheckWorkloads/cp-3",
+                        "w-1/DrainNode",
+                        "w-1/ResetHost",
+                        "w-1/RemoveNode");
+        assertThat(step(outline, "cluster/CheckWorkloads/removal-1").gate()).isTrue();
         assertThat(step(outline, "cp-3/ResetHost").inputs()).containsEntry("ETCD_MEMBER", "remove");
         assertThat(step(outline, "w-1/ResetHost").inputs()).containsEntry("ETCD_MEMBER", "leave");
         assertThat(step(outline, "cp-1/CheckControlPlane/cp-3").inputs()).containsEntry("MEMBERS", "2");
@@ -73,6 +77,20 @@ class LeavingHostsTest {
 
         assertThat(steps(outline)).map(PlannedStep::id).containsSubsequence("cp-4/JoinControlPlane", "cp-3/ResetHost");
         assertThat(step(outline, "cp-1/CheckControlPlane/cp-3").inputs()).containsEntry("MEMBERS", "3");
+    }
+
+    @Test
+    void theGatesDoNotWaitForAWorkloadThatLosesItsLocalVolume() {
+        var seen = facts(UpgradeExample.at("1.34.4"), ETCD);
+        var volumes = new SafetyFacts.Contents(
+                List.of(), Map.of("w-1", List.of("shop/data-db-0 of StatefulSet db", "shop/unused")), List.of(), "");
+        var safety = new SafetyFacts(
+                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), "", Map.of(), volumes);
+
+        var outline = outline(FEWER, seen.with(seen.hosts(), seen.api().with(safety)));
+
+        assertThat(step(outline, "cluster/CheckWorkloads/removal-1").inputs())
+                .containsEntry("EXCEPT", "StatefulSet shop/db");
     }
 
     @Test

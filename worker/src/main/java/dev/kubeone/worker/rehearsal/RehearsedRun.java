@@ -10,6 +10,7 @@ import dev.kubeone.model.facts.SafetyFacts.BudgetFacts;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.UpgradeGates;
 import dev.kubeone.model.messages.RehearsalOrder;
 import dev.kubeone.model.messages.RehearsalRequest;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One run against simulated hosts, from setting up the initial cluster to the final report. */
 final class RehearsedRun {
@@ -100,7 +102,7 @@ final class RehearsedRun {
         for (var name : request.held()) {
             world.changes().holdPods(HostAddresses.of(worker(name)), ASSUMED);
         }
-        var workers = request.run().manifest().staticWorkers().hosts();
+        var workers = workers();
         if (beginning.observed() && !workers.isEmpty()) {
             order.facts().api().safety().budgets().stream()
                     .filter(budget -> budget.expected() > 0 && budget.allowed() == 0)
@@ -110,8 +112,23 @@ final class RehearsedRun {
         }
     }
 
+    /** Returns the static workers that the run can drain, which include those that it removes. */
+    private List<HostConfig> workers() {
+        return (request.run().options().removeHosts()
+                        ? initial()
+                        : request.run().manifest())
+                .staticWorkers()
+                .hosts();
+    }
+
+    private KubeOneCluster initial() {
+        return beginning.version().isPresent()
+                ? beginning.installed()
+                : request.run().manifest();
+    }
+
     private HostConfig worker(String name) {
-        return request.run().manifest().staticWorkers().hosts().stream()
+        return workers().stream()
                 .filter(host -> host.displayName().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new OperatorException(
@@ -170,7 +187,7 @@ final class RehearsedRun {
     }
 
     private void repair(SimulatedWorld world, String name) {
-        request.run().manifest().hosts().stream()
+        Stream.concat(request.run().manifest().hosts().stream(), workers().stream())
                 .filter(host -> host.displayName().equals(name))
                 .findFirst()
                 .ifPresent(host -> world.changes().repair(HostAddresses.of(host)));

@@ -84,8 +84,7 @@ final class ClusterObservation {
             }
         }
         var former = unlisted.former(facts);
-        var request = new ApiRequest(
-                manifest, facts, run.kind(), files, all, withoutProbePods, former.serving(manifest.name()));
+        var request = new ApiRequest(manifest, facts, run.kind(), files, all, withoutProbePods, unlisted.toApi(former));
         var api = api("cluster: observe API", request).get();
         var seen = withLeaving(new ClusterFacts(closed.get().addedTo(facts), api, former));
         planning.run();

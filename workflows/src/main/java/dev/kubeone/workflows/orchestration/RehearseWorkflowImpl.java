@@ -40,7 +40,7 @@ public final class RehearseWorkflowImpl implements RehearseWorkflow {
         var hosts = observations.at(manifest.hosts());
         var former = unlisted.former(hosts);
         var question = new ApiRequest(
-                manifest, hosts, request.kind(), request.run().files(), false, false, former.serving(manifest.name()));
+                manifest, hosts, request.kind(), request.run().files(), false, false, unlisted.toApi(former));
         var api = HostObservations.begin("cluster: observe API", look -> Async.function(look::observeApi, question))
                 .get();
         return unlisted.withLeaving(new ClusterFacts(hosts, api, former), leaving -> {});

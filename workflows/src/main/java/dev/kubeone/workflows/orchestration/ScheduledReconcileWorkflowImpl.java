@@ -17,7 +17,7 @@ import io.temporal.failure.ChildWorkflowFailure;
 import io.temporal.workflow.Workflow;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.Set;
+import java.util.TreeSet;
 
 /** Implements {@link ScheduledReconcileWorkflow}. */
 public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileWorkflow {
@@ -26,7 +26,7 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
         refuseIfOutdated(request.run().manifest().name());
         var options = request.run().options();
         var run = options.awaitReplacement()
-                ? request.run().with(options.withFix(Set.of()))
+                ? request.run().with(options.withFix(new TreeSet<>()))
                 : withinWindows(request.run());
         try {
             var outcome = outcome(Workflow.newChildWorkflowStub(

@@ -25,6 +25,13 @@ record UnlistedHosts(RunKind kind, RunRequest request, HostObservations hosts) {
         return former.observed(hosts.at(former.controlPlanes()));
     }
 
+    /** Returns the former control planes through which the run may use the cluster's API. */
+    List<HostConfig> toApi(FormerHosts former) {
+        return request.options().reachUnlistedHosts()
+                ? former.serving(request.manifest().name())
+                : List.of();
+    }
+
     /** An unfinished join or install does not count. A cluster that is not adopted yet has no record of its joins. */
     private boolean allNew(List<HostFacts> facts) {
         return facts.stream()

@@ -81,17 +81,13 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
 
     @Override
     public void markScheduleOutdated() {
-        var start = ownStart();
-        var run = start.input(RunRequest.class);
-        if (run.options().removeHosts()) {
-            // Until the run succeeds, the cluster can be on the control planes of either manifest.
-            updateBackupSchedule(own ->
-                    own.withMoreControlPlanes(run.manifest().controlPlane().hosts()));
-        }
+        updateBackupSchedule(this::whileHostsLeave);
         withSchedule(schedule -> {
+            var start = ownStart();
             if (Names.runKind(start.type()).filter(RunKind::removesCluster).isPresent()) {
                 return store.change(schedule, now -> marked(now, RunName.of(start) + " removes the cluster"));
             }
+            var run = start.input(RunRequest.class);
             if (losesHosts(schedule, run) && reportUntilReplaced(schedule)) {
                 return schedule;
             }
@@ -107,6 +103,14 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
                             ? now
                             : marked(now, reason));
         });
+    }
+
+    /** Until a run that removes hosts succeeds, the cluster can be on the control planes of either manifest. */
+    private KubeOneCluster whileHostsLeave(KubeOneCluster scheduled) {
+        var run = ownStart().input(RunRequest.class);
+        return run.options().removeHosts()
+                ? scheduled.withMoreControlPlanes(run.manifest().controlPlane().hosts())
+                : scheduled;
     }
 
     private static boolean losesHosts(StoredSchedule schedule, RunRequest run) {

@@ -61,7 +61,7 @@ public record Reach(
                 // It would execute a plan of the requester's making, even with only the role to view.
                 throw new NotProvenException("a new run cannot have the state of an earlier one");
             }
-            return of(run.manifest(), run.files(), run.options().removeHosts());
+            return of(run.manifest(), run.files(), run.options().reachUnlistedHosts());
         }
         if (input instanceof ScheduledRequest scheduled) {
             return of(scheduled.run());

@@ -24,11 +24,12 @@ public final class ApplyOperation implements Operation {
     public List<Guard> guards(ClusterView view) {
         var repair = new Repair(view);
         var after = repair.after();
+        // The other guards would advise changes to hosts that the manifest no longer has.
         var replaceable = new ControlPlanesReplaceable();
         if (!replaceable.blockers(after).isEmpty()) {
             return repair.guards(List.of(replaceable));
         }
-        var guards = Stream.concat(guardsAfter(after).stream(), Stream.of(new LocalVolumes()))
+        var guards = Stream.concat(guardsAfter(after).stream(), Stream.of(replaceable, new LocalVolumes()))
                 .toList();
         return repair.guards(EndpointChange.guards(after, guards));
     }

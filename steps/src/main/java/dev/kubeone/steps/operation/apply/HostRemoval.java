@@ -125,7 +125,7 @@ final class HostRemoval {
         forget();
     }
 
-    /** A worker node that an earlier run has reset has no pods to move, and the gates would wait for its Node. */
+    /** A worker node that an earlier run has reset has no pods to move, and other drains would wait for its kubelet. */
     private void cordon() {
         var stage = outline.stage("Cordon the nodes that leave");
         for (var host : removed) {

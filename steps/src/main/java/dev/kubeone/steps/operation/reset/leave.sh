@@ -14,7 +14,7 @@ stop_serving() {
     if endpoint_ready; then served=true; fi
     hand_over_address "${API_ENDPOINT##*:}"
   fi
-  systemctl stop kubelet
+  if systemctl cat kubelet >/dev/null 2>&1; then systemctl stop kubelet; fi
   pkill -f '^kube-apiserver .*=/etc/kubernetes/' || true
   wait_until 120 "the API server to exit" no_api_server
   if [[ $served == true ]] && ! wait_until 30 "the API endpoint" endpoint_ready; then

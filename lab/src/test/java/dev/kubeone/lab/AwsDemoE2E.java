@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
@@ -191,6 +192,7 @@ class AwsDemoE2E {
         aws.publishImage();
 
         generations("[1, 2]");
+        awaitBalancer(log -> log.contains("3 active and 6 backup servers left"));
         assertThat(aws.instances("cp-")).hasSize(6).containsAll(old);
         try (var probe = new ApiProbe(cluster.hosts(), 2, URI.create("https://" + aws.balancerAddress() + ":6443"))) {
             finish(start("apply", "--remove-hosts", "-y", "--accept-new-host-keys"))
@@ -202,14 +204,12 @@ class AwsDemoE2E {
                     .isEmpty();
         }
         generations("[2]");
+        awaitBalancer(log -> log.contains("Loading success") && !log.contains(" is DOWN"));
 
         assertThat(aws.instances("cp-"))
                 .hasSize(3)
                 .doesNotContainAnyElementsOf(old)
                 .noneMatch(id -> image(id).equals(oldImage));
-        Awaitility.await("the load balancer")
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.hosts().soon(controlPlane, ChangingCluster.KUBECTL + "get --raw /readyz"));
         assertNodesAreTheInstances(NEW);
         finish(start("drift")).mustSucceed();
     }
@@ -217,6 +217,14 @@ class AwsDemoE2E {
     private static void generations(String list) throws IOException {
         Files.writeString(module.resolve("generations.auto.tfvars"), "control_plane_generations = " + list + "\n");
         tofu("apply", "-auto-approve");
+    }
+
+    /** The emulator restarts its load balancer a moment after the targets have changed. AWS keeps serving. */
+    private static void awaitBalancer(Predicate<String> log) {
+        Awaitility.await("the load balancer's new targets")
+                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(cluster.hosts()::balancerLog, log);
     }
 
     private static String image(String instance) {

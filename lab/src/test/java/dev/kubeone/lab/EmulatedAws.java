@@ -43,7 +43,8 @@ final class EmulatedAws implements AutoCloseable {
         var environment = new HashMap<>(CREDENTIALS);
         environment.put("AWS_ENDPOINT_URL", api.toString());
         environment.put("AWS_EC2_METADATA_DISABLED", "true");
-        environment.put("TF_CLI_ARGS", "-no-color -input=false");
+        environment.put("TF_CLI_ARGS", "-no-color");
+        environment.put("TF_INPUT", "0");
         environment.put("TF_CLI_ARGS_init", "-plugin-dir=" + openTofu + "/plugins");
         environment.put("HOME", module.toString());
         environment.put("PATH", "/usr/bin:/bin");

@@ -268,6 +268,36 @@ class RepairTest {
     }
 
     @Test
+    void aLostMemberIsRemovedBeforeAllControlPlanesAreReplaced() {
+        without("cp-3");
+        unreachable("cp-3");
+        var added = Stream.of(4, 5, 6)
+                .map(n -> Example.controlPlane("cp-" + n, "192.0.2.3" + n))
+                .toList();
+        added.forEach(host -> hosts.put(host.displayName(), Example.bare(host, Example.DEBIAN)));
+        manifest = manifest.toBuilder().controlPlane(ControlPlane.of(added)).build();
+        api = api.toBuilder()
+                .nodes(api.nodes().stream()
+                        .map(node -> node.name().startsWith("cp-")
+                                ? node.toBuilder()
+                                        .addresses(List.of(node.name().replace("cp-", "192.0.2.1")))
+                                        .build()
+                                : node)
+                        .toList())
+                .build();
+
+        assertThat(repairs(true))
+                .containsExactly(
+                        "cp-1/RemoveEtcdMember/a3",
+                        "cp-1/RemoveNode/cp-3",
+                        "cp-4/JoinControlPlane",
+                        "cp-5/JoinControlPlane",
+                        "cp-1/RemoveNode",
+                        "cp-6/JoinControlPlane",
+                        "cp-2/RemoveNode");
+    }
+
+    @Test
     void theNodesOfMembersThatARecoveryDroppedNeedRemoveHosts() {
         follows("cp-1", "c1", List.of("cp-1"), List.of());
         manifest = manifest.toBuilder()

@@ -11,7 +11,8 @@ endpoint_ready() { [[ $(curl -ks --noproxy '*' --max-time 3 -o /dev/null -w '%{h
 stop_serving() {
   local served=false
   if [[ -n ${API_ENDPOINT:-} ]]; then
-    if endpoint_ready; then served=true; fi
+    # After a failed attempt, this API server may still be starting.
+    if wait_until 60 "the API endpoint" endpoint_ready; then served=true; fi
     hand_over_address "${API_ENDPOINT##*:}"
   fi
   if systemctl cat kubelet >/dev/null 2>&1; then systemctl stop kubelet; fi

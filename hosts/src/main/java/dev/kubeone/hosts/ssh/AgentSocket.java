@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.AsynchronousCloseException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,7 +128,7 @@ final class AgentSocket {
         var limit = CLOCK.schedule(() -> close(socket), longestWait.toMillis(), TimeUnit.MILLISECONDS);
         try {
             return question.answer();
-        } catch (AsynchronousCloseException late) {
+        } catch (ClosedChannelException late) {
             // Report the timeout, not the exception caused by closing the socket.
             throw new IOException("no response within " + longestWait.toSeconds() + " s");
         } finally {

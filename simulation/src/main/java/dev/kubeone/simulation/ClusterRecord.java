@@ -87,7 +87,7 @@ record ClusterRecord(
     }
 
     static ClusterRecord read(StateDirectory folder, String cluster) {
-        return StateDirectory.read(folder.cluster(cluster).resolve("cluster.json"), ClusterRecord.class)
+        return folder.reread(folder.cluster(cluster).resolve("cluster.json"), ClusterRecord.class)
                 .orElse(EMPTY);
     }
 

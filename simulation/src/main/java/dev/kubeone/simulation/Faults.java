@@ -61,7 +61,8 @@ record Faults(
 
     /** @throws UncheckedIOException if the file cannot be parsed */
     static Faults read(Path file) {
-        if (Files.notExists(file)) {
+        // Unlike notExists, this creates no exception for the usual case.
+        if (!Files.isRegularFile(file)) {
             return NONE;
         }
         try {

@@ -22,29 +22,33 @@ final class Journal {
         this.file = folder.resolve("journal");
     }
 
-    /** Appends the missing lines of an attempt. Requires the host's lock. */
-    void catchUp(LedgerEntry entry, long nowMs) {
+    /** Appends the missing lines of these attempts. Requires the host's lock. */
+    void catchUp(List<LedgerEntry> entries, long nowMs) {
         var known = known();
+        append(entries.stream().map(entry -> missing(entry, known, nowMs)).collect(Collectors.joining()));
+    }
+
+    private static String missing(LedgerEntry entry, String known, long nowMs) {
         var what = entry.id() + " " + entry.attempt() + " ";
         var missing = new StringBuilder();
-        if (known.stream().noneMatch(line -> line.contains(" start " + what))) {
+        if (!known.contains(" start " + what)) {
             missing.append(entry.startedAtMs()).append(" start ").append(what).append("-\n");
         }
-        if (entry.over(nowMs) && known.stream().noneMatch(line -> line.contains(" end " + what))) {
+        if (entry.over(nowMs) && !known.contains(" end " + what)) {
             missing.append(entry.endsAtMs())
                     .append(" end ")
                     .append(what)
                     .append(entry.journalCode())
                     .append('\n');
         }
-        append(missing.toString());
+        return missing.toString();
     }
 
-    private List<String> known() {
+    private String known() {
         try {
-            return Files.readAllLines(file);
+            return Files.readString(file);
         } catch (NoSuchFileException e) {
-            return List.of();
+            return "";
         } catch (IOException e) {
             throw new UncheckedIOException("read " + file, e);
         }

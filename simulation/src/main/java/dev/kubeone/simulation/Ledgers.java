@@ -6,29 +6,58 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Caches the ledgers of all simulated hosts. A ledger is reread only if its directory's modification time changes,
- * because other processes can write to it.
+ * Caches the ledgers of all simulated hosts. Other processes can write to them, so a ledger is reread if its directory's
+ * modification time changes. Only entries with new content are parsed.
  */
 final class Ledgers {
     /** Modification times are coarse, so a recently changed directory is always reread. */
     private static final long STEP_MS = 50;
 
+    private static final long DAY_MS = Duration.ofDays(1).toMillis();
+
     private final ConcurrentMap<Path, Ledger> known = new ConcurrentHashMap<>();
 
     /**
-     * @param jobs the last attempt of each job, in order of completion
+     * @param changedMs the modification time for which this is valid, or -1 if it must be reread
+     * @param entries the last attempt of each job, by the content of its file
+     * @param jobs the same, in order of completion
      * @param lastEndMs when the last job finishes
      * @param model the host's state after all jobs
      */
-    record Ledger(long changedMs, List<LedgerEntry> jobs, long lastEndMs, Optional<HostModel> model) {
-        private static final Ledger NONE = new Ledger(0, List.of(), 0, Optional.empty());
+    record Ledger(
+            long changedMs,
+            Map<String, LedgerEntry> entries,
+            List<LedgerEntry> jobs,
+            long lastEndMs,
+            Optional<HostModel> model) {
+        private static final Ledger NONE = new Ledger(0, Map.of(), List.of(), 0, Optional.empty());
+    }
+
+    /**
+     * Stores an entry, and sets the directory's modification time to a random one in the past. Readers then see the change
+     * and can cache the result at once. Requires the host's lock.
+     */
+    static void write(Path file, LedgerEntry entry) {
+        StateDirectory.write(file, entry);
+        var past = System.currentTimeMillis() - ThreadLocalRandom.current().nextLong(2 * STEP_MS, DAY_MS);
+        try {
+            Files.setLastModifiedTime(file.resolveSibling("."), FileTime.fromMillis(past));
+        } catch (IOException e) {
+            throw new UncheckedIOException("write " + file, e);
+        }
     }
 
     List<LedgerEntry> jobs(Path folder) {
@@ -46,24 +75,29 @@ final class Ledgers {
             known.replace(
                     folder,
                     ledger,
-                    new Ledger(ledger.changedMs(), ledger.jobs(), ledger.lastEndMs(), Optional.of(model)));
+                    new Ledger(
+                            ledger.changedMs(),
+                            ledger.entries(),
+                            ledger.jobs(),
+                            ledger.lastEndMs(),
+                            Optional.of(model)));
         }
         return model;
     }
 
     private Ledger ledger(Path folder) {
         var changedMs = changedMs(folder);
-        var before = known.get(folder);
-        if (before != null && before.changedMs() == changedMs) {
+        var before = known.getOrDefault(folder, Ledger.NONE);
+        if (before.changedMs() == changedMs) {
             return before;
         }
-        var lookedMs = System.currentTimeMillis();
-        var jobs = read(folder);
+        var validFor = changedMs + STEP_MS < System.currentTimeMillis() ? changedMs : -1;
+        var entries = read(folder, before.entries());
+        var jobs = entries.values().stream().sorted(inOrder()).toList();
         var lastEndMs = jobs.isEmpty() ? 0 : jobs.get(jobs.size() - 1).endsAtMs();
-        var now = new Ledger(changedMs, jobs, lastEndMs, Optional.empty());
-        if (changedMs + STEP_MS < lookedMs) {
-            known.put(folder, now);
-        }
+        var model = before.model().filter(any -> jobs.equals(before.jobs()));
+        var now = new Ledger(validFor, entries, jobs, lastEndMs, model);
+        known.put(folder, now);
         return now;
     }
 
@@ -77,12 +111,17 @@ final class Ledgers {
         }
     }
 
-    private static List<LedgerEntry> read(Path folder) {
-        return StateDirectory.names(folder).stream()
-                .map(name -> StateDirectory.read(folder.resolve(name), LedgerEntry.class))
-                .flatMap(Optional::stream)
-                .sorted(inOrder())
-                .toList();
+    private static Map<String, LedgerEntry> read(Path folder, Map<String, LedgerEntry> parsed) {
+        var entries = new HashMap<String, LedgerEntry>();
+        for (var name : StateDirectory.names(folder)) {
+            var file = folder.resolve(name);
+            StateDirectory.text(file)
+                    .ifPresent(text -> entries.put(
+                            text,
+                            Objects.requireNonNullElseGet(
+                                    parsed.get(text), () -> StateDirectory.parse(file, text, LedgerEntry.class))));
+        }
+        return entries;
     }
 
     static Comparator<LedgerEntry> inOrder() {

@@ -93,18 +93,15 @@ final class SimulatedHost {
 
     /** Stores a new attempt. Requires the lock. */
     void write(LedgerEntry entry) {
-        StateDirectory.write(jobFile(entry.id()), entry);
-        new Journal(folder).catchUp(entry, clock.nowMs());
+        Ledgers.write(jobFile(entry.id()), entry);
+        new Journal(folder).catchUp(List.of(entry), clock.nowMs());
     }
 
     /** Updates the ledger and journal to the current time. Requires the lock. */
     void settle() {
-        for (var entry : jobs()) {
-            if (entry.isCut()) {
-                StateDirectory.write(jobFile(entry.id()), entry);
-            }
-            new Journal(folder).catchUp(entry, clock.nowMs());
-        }
+        var jobs = jobs();
+        jobs.stream().filter(LedgerEntry::isCut).forEach(entry -> Ledgers.write(jobFile(entry.id()), entry));
+        new Journal(folder).catchUp(jobs, clock.nowMs());
     }
 
     /** The highest fencing number seen in a scope. */

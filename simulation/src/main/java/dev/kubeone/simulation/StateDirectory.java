@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Stores the simulation's state. Files are replaced atomically. */
@@ -25,9 +26,14 @@ final class StateDirectory {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
+    private static final Pattern UNSAFE = Pattern.compile("[^A-Za-z0-9._-]");
+
     private final Path root;
     private final Ledgers ledgers = new Ledgers();
     private final ConcurrentMap<String, Identity> identities = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Path, Parsed> parsed = new ConcurrentHashMap<>();
+
+    private record Parsed(String text, Object value) {}
 
     StateDirectory(Path root) {
         this.root = root;
@@ -82,8 +88,31 @@ final class StateDirectory {
     }
 
     static <T> Optional<T> read(Path file, Class<T> type) {
+        return text(file).map(text -> parse(file, text, type));
+    }
+
+    /** Like {@link #read}, for an immutable value that is polled. It is parsed again only if its text has changed. */
+    <T> Optional<T> reread(Path file, Class<T> type) {
+        return text(file)
+                .map(text -> parsed.compute(
+                        file,
+                        (any, last) -> last != null && last.text().equals(text)
+                                ? last
+                                : new Parsed(text, parse(file, text, type))))
+                .map(known -> type.cast(known.value()));
+    }
+
+    static <T> T parse(Path file, String text, Class<T> type) {
         try {
-            return Optional.of(JSON.readValue(Files.readAllBytes(file), type));
+            return JSON.readValue(text, type);
+        } catch (IOException e) {
+            throw new UncheckedIOException("read " + file, e);
+        }
+    }
+
+    static Optional<String> text(Path file) {
+        try {
+            return Optional.of(Files.readString(file));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
@@ -116,7 +145,7 @@ final class StateDirectory {
 
     /** Converts a name to a valid file name. */
     static String safe(String name) {
-        var safe = name.replaceAll("[^A-Za-z0-9._-]", "_");
+        var safe = UNSAFE.matcher(name).replaceAll("_");
         return safe.startsWith(".") ? "_" + safe : safe;
     }
 }

@@ -34,11 +34,13 @@ public final class TemplateData {
     private final KubeOneCluster manifest;
     private final CloudData cloud;
     private final Go.Struct config;
+    private final Go.Struct internalImages;
 
     private TemplateData(KubeOneCluster manifest, CloudData cloud) {
         this.manifest = manifest;
         this.cloud = cloud;
         this.config = ConfigTree.of(manifest, cloud);
+        this.internalImages = Go.Struct.of(Map.of("Get", InternalImages.get(manifest)));
     }
 
     /** The data for the user's addons. */
@@ -81,7 +83,7 @@ public final class TemplateData {
         root.put("CustomCredentials", inputs.below("CustomCredentials/"));
         root.put("Certificates", certificates(inputs.authority()));
         root.put("Resources", resources());
-        root.put("InternalImages", Go.Struct.of(Map.of("Get", InternalImages.get(manifest))));
+        root.put("InternalImages", internalImages);
         root.put("RegistryCredentials", RegistryValues.credentials(manifest, cloud));
         root.put("CalicoIptablesBackend", hasNftables() ? "NFT" : "Auto");
         addCloud(root);

@@ -3,7 +3,6 @@ package dev.kubeone.steps.check;
 import dev.kubeone.model.facts.CheckFact;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -15,13 +14,21 @@ import java.util.stream.Stream;
  * strings (the values in order).
  */
 final class FactBinding {
+    /** Each call of {@link Class#getRecordComponents} returns copies, which parse their generic types again. */
+    private static final ClassValue<List<RecordComponent>> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected List<RecordComponent> computeValue(Class<?> type) {
+            return List.of(type.getRecordComponents());
+        }
+    };
+
     private FactBinding() {}
 
     static <F extends Record> F read(String check, Class<F> type, List<CheckFact> lines) {
-        var arguments = Arrays.stream(type.getRecordComponents())
-                .map(component -> value(
-                        component,
-                        lines.stream().filter(line -> line.key().equals(check + "." + component.getName()))));
+        var arguments = COMPONENTS.get(type).stream().map(component -> {
+            var key = check + "." + component.getName();
+            return value(component, lines.stream().filter(line -> line.key().equals(key)));
+        });
         return create(type, arguments.toArray());
     }
 
@@ -37,7 +44,7 @@ final class FactBinding {
         return type.isRecord()
                 ? create(
                         type,
-                        IntStream.range(0, type.getRecordComponents().length)
+                        IntStream.range(0, COMPONENTS.get(type).size())
                                 .mapToObj(line::value)
                                 .toArray())
                 : line.value(0);

@@ -33,11 +33,14 @@ public final class WorkflowJson {
     private static final List<Class<?>> MAY_BE_EMPTY = List.of(String.class, List.class, Set.class, Map.class);
     private static final List<Class<?>> PRIMITIVES = List.of(boolean.class, int.class, long.class);
 
+    /** Shared, because a mapper inspects each record type at its first use. */
+    private static final ObjectMapper MAPPER = mapper();
+
     private WorkflowJson() {}
 
     public static DataConverter dataConverter() {
         return DefaultDataConverter.newDefaultInstance()
-                .withPayloadConverterOverrides(new Records(mapper()))
+                .withPayloadConverterOverrides(new Records(MAPPER))
                 .withFailureConverter(new RejectionConverter());
     }
 

@@ -11,17 +11,24 @@ import dev.kubeone.model.manifest.CertificateAuthority;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.steps.secrets.Secrets;
+import java.lang.ref.SoftReference;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Renders the objects that the manifest requires. Planning, drift detection and apply steps all use this list. */
 public final class Components {
+    /** A worker plans several clusters at the same time. */
+    private static final int KEPT = 10;
+
     private final TemplateEngine engine;
-    private final AtomicReference<Made> last = new AtomicReference<>();
+
+    /** The most recent results first. Memory pressure clears them, because addons can be large. */
+    private final Deque<SoftReference<Made>> recent = new ConcurrentLinkedDeque<>();
 
     public Components(TemplateEngine engine) {
         this.engine = engine;
@@ -35,13 +42,18 @@ public final class Components {
      * @throws OperatorException of kind MANIFEST for the first file that cannot be rendered or parsed
      */
     public List<ObjectSet> of(KubeOneCluster manifest, FileBundle files) {
-        var made = last.get();
-        if (made == null || !made.manifest().equals(manifest) || !made.files().equals(files)) {
-            made = new Made(
-                    manifest, files, make(manifest, files, AddonParameters::planned, () -> "", CloudValues.NONE));
-            last.set(made);
+        for (var reference : recent) {
+            var made = reference.get();
+            if (made != null && made.manifest().equals(manifest) && made.files().equals(files)) {
+                return made.sets();
+            }
         }
-        return made.sets();
+        var sets = make(manifest, files, AddonParameters::planned, () -> "", CloudValues.NONE);
+        recent.addFirst(new SoftReference<>(new Made(manifest, files, sets)));
+        while (recent.size() > KEPT) {
+            recent.pollLast();
+        }
+        return sets;
     }
 
     /** Like {@link #of}, but with the secrets resolved for applying. */

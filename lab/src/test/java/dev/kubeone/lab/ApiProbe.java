@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -33,6 +35,7 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * Sends reads and writes at a fixed rate as the cluster admin, either through the load balancer over a new connection each
  * time, or through a proxy with one long-lived connection. Records the requests that fail or take more than three seconds.
+ * etcd can drop a write that is in flight when its leadership moves, with any tool, so those writes are counted separately.
  */
 public final class ApiProbe implements AutoCloseable {
     private static final int SLOW_MS = 3000;
@@ -49,6 +52,9 @@ public final class ApiProbe implements AutoCloseable {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService requests = Executors.newCachedThreadPool();
     private final List<Bad> bad = Collections.synchronizedList(new ArrayList<>());
+    private final List<CompletableFuture<Void>> beingClassified = new CopyOnWriteArrayList<>();
+    private final AtomicLong dropped = new AtomicLong();
+    private final Handovers handovers;
     private final LabHosts hosts;
     private final AtomicLong lastAnswer = new AtomicLong();
     private final AtomicLong longestGap = new AtomicLong();
@@ -66,6 +72,7 @@ public final class ApiProbe implements AutoCloseable {
     public ApiProbe(LabHosts hosts, int perSecond, URI base) {
         this.hosts = hosts;
         this.base = base;
+        handovers = new Handovers(hosts::etcdLeaderLogs);
         var host = hosts.controlPlane(1);
         reloadKubeconfig();
         hosts.onHost(host, """
@@ -120,8 +127,19 @@ public final class ApiProbe implements AutoCloseable {
             var now = System.nanoTime();
             longestGap.accumulateAndGet(now - lastAnswer.getAndSet(now), Math::max);
         }
-        if (!problem.isEmpty() || took > SLOW_MS) {
-            bad.add(new Bad(sentAt, what, took, problem.isEmpty() ? "slow" : problem));
+        var request = new Bad(sentAt, what, took, problem.isEmpty() ? "slow" : problem);
+        if (what.equals("write") && problem.startsWith("status 5")) {
+            beingClassified.add(CompletableFuture.runAsync(() -> classify(request), requests));
+        } else if (!problem.isEmpty() || took > SLOW_MS) {
+            bad.add(request);
+        }
+    }
+
+    private void classify(Bad write) {
+        if (handovers.interrupted(write.sent(), write.sent().plusMillis(write.tookMs()))) {
+            dropped.incrementAndGet();
+        } else {
+            bad.add(write);
         }
     }
 
@@ -191,20 +209,11 @@ public final class ApiProbe implements AutoCloseable {
         return bad().stream().filter(each -> !each.problem().equals("slow")).toList();
     }
 
-    /** Like {@link #failed}, without the writes that were in flight when etcd's leadership moved, which etcd may drop. */
-    public List<Bad> failedExceptAt(List<Instant> elections) {
-        return failed().stream()
-                .filter(each -> !each.what().equals("write")
-                        || elections.stream()
-                                .noneMatch(time -> !each.sent().isAfter(time)
-                                        && each.sent().plusMillis(each.tookMs()).isAfter(time)))
-                .toList();
-    }
-
     /** Describes the requests so far, for a test's output. */
     public String summary() {
-        return failed().size() + " of " + sent + " requests failed, " + (bad.size() - failed().size())
-                + " took over 3 s" + (repeated.get() == 0 ? "" : ", " + repeated + " were repeated after status 503");
+        return failed().size() + " of " + sent + " requests failed, " + (bad().size() - failed().size())
+                + " took over 3 s, " + dropped + " more writes failed during a handover of etcd's leadership"
+                + (repeated.get() == 0 ? "" : ", " + repeated + " were repeated after status 503");
     }
 
     public int sent() {
@@ -213,6 +222,7 @@ public final class ApiProbe implements AutoCloseable {
 
     /** Returns the requests that failed or were slow. */
     List<Bad> bad() {
+        beingClassified.forEach(CompletableFuture::join);
         return List.copyOf(bad);
     }
 

@@ -34,6 +34,17 @@ class AwsDemoE2E {
     private static final String NEW = "1.36.3";
     private static final Path CACHE = Path.of(System.getenv().getOrDefault("LAB_CACHE", "/var/cache/kubeone-lab"));
 
+    /** Continues the cloudProvider section, with which the page's manifest ends. */
+    private static final String FOR_THE_LAB = """
+              disableBundledCSIDrivers: true            # the lab has no EBS
+            clusterNetwork: {cni: {flannel: {}}}        # the lab's mirror lacks Canal's images
+            certificateAuthority: {file: lab-ca.crt}    # signs the emulator's certificate
+            addons: {path: addons, addons: [{name: profile, disableTemplating: true}]}
+            dynamicWorkers:                             # the profile above installs from the lab's mirror
+              - name: demo-pool1
+                providerSpec: {operatingSystem: ubuntu, annotations: {k8c.io/operating-system-profile: osp-lab}}
+            """;
+
     private static LabCluster cluster;
     private static EmulatedAws aws;
     private static Path module;
@@ -199,9 +210,7 @@ class AwsDemoE2E {
                     .mustSucceed();
             controlPlane = cluster.hosts().controlPlane(2) + "-1";
             System.out.println(probe.summary());
-            assertThat(probe.failedExceptAt(cluster.hosts().etcdElections(controlPlane)))
-                    .as(cluster.hosts().balancerLog())
-                    .isEmpty();
+            assertThat(probe.failed()).as(cluster.hosts().balancerLog()).isEmpty();
         }
         generations("[2]");
         awaitBalancer(log -> log.contains("Loading success") && !log.contains(" is DOWN"));
@@ -246,7 +255,7 @@ class AwsDemoE2E {
                 .containsExactly("default");
     }
 
-    /** The page's manifest, followed by the additions that the page lists. */
+    /** The page's manifest, followed by what the lab needs. */
     private static void writeManifest(String version) {
         var blocks = Pattern.compile("(?s)```yaml\n(.*?)```")
                 .matcher(Checkout.read("docs/getting-started/aws.md"))
@@ -254,7 +263,7 @@ class AwsDemoE2E {
                 .map(block -> block.group(1));
         LabCluster.write(
                 module.resolve("kubeone.yaml"),
-                blocks.collect(Collectors.joining())
+                (blocks.collect(Collectors.joining()) + FOR_THE_LAB)
                         .replace(OLD, version)
                         .replace("lab-ca.crt", CACHE.resolve("tls/ca.crt").toString()));
     }

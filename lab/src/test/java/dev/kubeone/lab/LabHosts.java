@@ -7,12 +7,12 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,6 +23,11 @@ public final class LabHosts implements AutoCloseable {
 
     /** The resource lock for hosts with fewer than three control planes, and for tests with a similar load. */
     static final String USUAL = "the usual hosts";
+
+    /** The locks of two more lanes, for the longest tests on simulated hosts. Three lanes keep two cores busy. */
+    static final String SECOND_LANE = "the second lane";
+
+    static final String THIRD_LANE = "the third lane";
 
     /** Held until this process exits. */
     private static FileLock ours;
@@ -184,14 +189,15 @@ public final class LabHosts implements AutoCloseable {
                 .output();
     }
 
-    /** Returns when the host's etcd member learned of a new leader. */
-    public List<Instant> etcdElections(String host) {
-        return onHost(
-                        host,
-                        "sed -n '/\\(elected\\|changed\\) leader/s/.*\"ts\":\"\\([^\"]*\\).*/\\1/p' /var/log/pods/kube-system_etcd-*/etcd/*.log")
+    /** Returns what the etcd members have logged about leaders, including on hosts that were added later. A stopped host adds nothing. */
+    String etcdLeaderLogs() {
+        return lab("list")
                 .lines()
-                .map(Instant::parse)
-                .toList();
+                .map(line -> line.split(" ")[0])
+                .filter(host -> host.startsWith(prefix + "cp-"))
+                .map(host -> tryOnHost(host, "grep -h leader /var/log/pods/kube-system_etcd-*/etcd/*.log")
+                        .output())
+                .collect(Collectors.joining("\n"));
     }
 
     public JobJournal journal(String host) {

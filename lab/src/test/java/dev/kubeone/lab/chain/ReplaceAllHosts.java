@@ -36,7 +36,7 @@ final class ReplaceAllHosts extends Scenario {
             killingAt(List.of("JoinControlPlane", "ResetHost"), "apply", "--remove-hosts");
 
             System.out.println("  " + probe.summary() + " " + probe.failed());
-            assertThat(probe.failedExceptAt(hosts.etcdElections(controlPlane(1))))
+            assertThat(probe.failed())
                     .as("load balancer log:%n%s", hosts.balancerLog())
                     .isEmpty();
         }

@@ -35,8 +35,11 @@ class BenchmarkE2E {
     private static final String TO = "1.34.3";
     private static final int WORKERS = Integer.getInteger("kubeone.workers", 1);
 
-    /** "script", a commit, or "nearby" to compare distant hosts with nearby ones. */
-    private static final String BASELINE = System.getProperty("kubeone.baseline", "script");
+    /**
+     * "script", a commit, "nearby" to compare distant hosts with nearby ones, or "kubeadm" for this build with
+     * {@code upgrade.controlPlane: kubeadm}, whose result must be the same.
+     */
+    private static final String BASELINE = System.getProperty("kubeone.baseline", "kubeadm");
 
     private static final Duration DISTANCE = Duration.ofMillis(100);
     private static final Path THIS_BUILD = Checkout.CLIENT.getParent();
@@ -74,9 +77,12 @@ class BenchmarkE2E {
         Files.writeString(FIGURES, "");
     }
 
-    /** Otherwise the baseline, which runs first, would be the only one to read the mirror's files from disk. */
+    /** Otherwise the baseline's install, which runs first, would be the only one to read the mirror's files from disk. */
     @BeforeAll
     static void warmUp() {
+        if (BASELINE.equals("kubeadm")) {
+            return; // It compares no installs.
+        }
         try (var cluster = new LabCluster(new LabHosts(1, 1), Map.of(), THIS_BUILD)) {
             var text = manifest(cluster.hosts()).replace(TO, BASELINE.equals("nearby") ? TO : FROM);
             try (var client = cluster.startInstall(cluster.write("warm-up", text))) {
@@ -97,10 +103,27 @@ class BenchmarkE2E {
         var softly = new SoftAssertions();
         switch (BASELINE) {
             case "script" -> againstScript(softly);
+            case "kubeadm" -> againstKubeadm(softly);
             case "nearby" -> againstNearbyHosts();
             default -> againstCommit(softly);
         }
         softly.assertAll();
+    }
+
+    /** Requests may fail while kubeadm replaces the static pods, so only the default method must avoid that. */
+    private static void againstKubeadm(SoftAssertions softly) throws IOException {
+        var results = new ArrayList<UpgradeResult>();
+        var kubeadm = product(
+                THIS_BUILD,
+                "controlPlane: kubeadm, ",
+                (hosts, probe, workload) -> results.add(UpgradeResult.read(hosts, TO, false)));
+        var fast = product(THIS_BUILD, "", (hosts, probe, workload) -> {
+            availability(softly).check(hosts, probe, workload);
+            var result = UpgradeResult.read(hosts, TO, true);
+            result.assertEqualTo(results.get(0), softly);
+            result.assertKubeadmCanContinue(hosts);
+        });
+        report("upgrade", fast.upgrade(), kubeadm.upgrade().took());
     }
 
     private static void againstCommit(SoftAssertions softly) throws IOException {
@@ -209,12 +232,29 @@ class BenchmarkE2E {
         return install;
     }
 
+    private interface AfterUpgrade {
+        void check(LabHosts hosts, ApiProbe probe, GuardedWorkload workload);
+    }
+
+    private static AfterUpgrade availability(SoftAssertions softly) {
+        return (hosts, probe, workload) -> {
+            softly.assertThat(probe.failed()).isEmpty();
+            softly.assertThat(workload.breaches()).isEmpty();
+        };
+    }
+
     private static Times product(Path binaries, SoftAssertions softly) {
+        return product(binaries, "", availability(softly));
+    }
+
+    /** @param settings more fields of {@code upgrade}, each followed by a comma */
+    private static Times product(Path binaries, String settings, AfterUpgrade after) {
         try (var cluster = new LabCluster(hosts(), Map.of(), binaries);
                 var cpu = new HostCpu(cluster.hosts().names())) {
             var hosts = cluster.hosts();
-            var text = manifest(hosts);
+            var text = manifest(hosts).replace("upgrade: {", "upgrade: {" + settings);
             var install = install(cluster, cpu, cluster.write("old", text.replace(TO, FROM)));
+            UpgradeResult.markInstalled(hosts);
             try (var probe = new ApiProbe(hosts, PER_SECOND);
                     var workload = new GuardedWorkload(hosts, probe::get)) {
                 var upgrade = timed(cpu, () -> {
@@ -223,10 +263,10 @@ class BenchmarkE2E {
                     }
                 });
                 print("start-upgrade", probe, workload);
-                softly.assertThat(probe.failed()).isEmpty();
-                softly.assertThat(workload.breaches()).isEmpty();
+                var times = new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
+                after.check(hosts, probe, workload);
                 System.out.println(cluster.client("history", "bench").output());
-                return new Times(install, upgrade, probe.bad().size() / (double) probe.sent());
+                return times;
             }
         }
     }

@@ -5,22 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.testing.Tier;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Rolls changes out to two clusters of one host each, at a site. */
+/** Rolls a change out to two clusters of one host each. Simulated fleets cover everything that needs no real workload. */
 @OnLabHosts
-@Chained
 @Tag(Tier.RELEASE)
 class FleetE2E {
     private static final String FILE = "files: [{path: /etc/rolled-out, content: new}]\n";
@@ -35,10 +30,6 @@ class FleetE2E {
             END
             """;
 
-    private static final String ONE_BY_ONE = """
-            - {name: canary, clusters: [{manifest: first.yaml}]}
-            - {name: rest, approval: true, clusters: [{manifest: second.yaml}]}
-            """;
     private static final int WAITING = FailureKind.WAITING_FOR_DECISION.exitCode();
 
     private static LabCluster lab;
@@ -52,7 +43,7 @@ class FleetE2E {
         hosts = lab.hosts();
         first = cluster("first", hosts.controlPlane(1));
         second = cluster("second", hosts.controlPlane(2));
-        want("1.33.4", "");
+        want("");
         var file = fleet("- {name: all, concurrency: 2, clusters: [{manifest: first.yaml}, {manifest: second.yaml}]}");
         client("fleet", "apply", "-y", "-f", file).mustSucceed();
     }
@@ -65,11 +56,10 @@ class FleetE2E {
     }
 
     @Test
-    @Order(1)
     void aWorkloadThatBreaksDuringTheSoakTimeKeepsTheNextClusterUntouched() {
         first.kubectl(WORKLOAD);
         first.kubectl("rollout status deployment web --timeout 2m");
-        want("1.33.4", FILE);
+        want(FILE);
         var file = fleet("""
                 - {name: canary, soak: 40s, clusters: [{manifest: first.yaml}]}
                 - {name: rest, clusters: [{manifest: second.yaml}]}
@@ -99,80 +89,14 @@ class FleetE2E {
                 .containsPattern("rest +second +lab .* healthy +none");
     }
 
-    @Test
-    @Order(2)
-    void aHotfixSurvivesARolloutThatWasPlannedBeforeIt() {
-        want("1.33.4", FILE.replace("new", "newer"));
-        assertEnds(client("fleet", "apply", "-y", "-f", fleet(ONE_BY_ONE)), WAITING, "approval of wave rest");
-        second.settings(FILE.replace("new", "hotfix"));
-        second.apply().mustSucceed();
-
-        client("fleet", "approve", "pair", "-y").mustSucceed();
-        assertEnds(client("fleet", "watch", "pair"), WAITING, "another manifest was applied");
-        client("fleet", "cancel", "pair").mustSucceed();
-        client("cancel", "second").mustSucceed();
-
-        assertEnds(client("fleet", "watch", "pair"), FailureKind.CANCELLED.exitCode(), "cancelled");
-        assertThat(hosts.onHost(hosts.controlPlane(2), "cat /etc/rolled-out")).contains("hotfix");
-    }
-
-    @Test
-    @Order(3)
-    void anUpgradeFollowsARestoreAndWaitsForTheEndOfARotation() throws IOException {
-        first.writeData();
-        client("backup", "create", "--cluster", "first").mustSucceed();
-        client("restore", "latest", "-y", "-m", first.manifest().toString()).mustSucceed();
-        client("rotate", "ca", "--to", "trust", "-y", "-m", second.manifest().toString())
-                .mustSucceed();
-        var rotating =
-                lab.write("rotating", Files.readString(second.manifest())).toString();
-
-        want("1.34.3", FILE);
-        assertEnds(
-                client("fleet", "apply", "-y", "-f", fleet(ONE_BY_ONE)),
-                WAITING,
-                "second: failed",
-                "rotation",
-                "1 planned");
-        client("rotate", "ca", "--rollback", "-y", "-m", rotating).mustSucceed();
-        client("fleet", "retry", "pair").mustSucceed();
-        assertEnds(client("fleet", "watch", "pair"), WAITING, "first: done", "approval of wave rest");
-        client("fleet", "approve", "pair", "-y").mustSucceed();
-        client("fleet", "watch", "pair").mustSucceed();
-
-        first.assertHealthy();
-        assertThat(client("fleet", "status", "-f", fleet(ONE_BY_ONE))
-                        .mustSucceed()
-                        .output())
-                .containsPattern("first +lab +1.34.3 .* healthy +none")
-                .containsPattern("second +lab +1.34.3 .* healthy +none");
-    }
-
-    @Test
-    @Order(4)
-    void aPatchReachesTheSecondWaveOnlyAfterItsApproval() {
-        var sources = Stream.of(1, 2)
-                .map(number -> UpdateSource.on(hosts, hosts.controlPlane(number)))
-                .toList();
-        sources.forEach(source -> source.installed("libexample").offer("libexample", 2));
-
-        assertEnds(client("fleet", "patch", "-y", "-f", fleet(ONE_BY_ONE)), WAITING, "first: done");
-        assertThat(sources).map(source -> source.version("libexample")).containsExactly("2", "1");
-
-        client("fleet", "approve", "pair", "-y").mustSucceed();
-        client("fleet", "watch", "pair").mustSucceed();
-        assertThat(sources).map(source -> source.version("libexample")).containsExactly("2", "2");
-    }
-
     private static Program.Ended client(String... arguments) {
         var ended = lab.client(arguments);
         System.out.println("$ kubeone-client " + String.join(" ", arguments) + "\n" + ended.output());
         return ended;
     }
 
-    private static void want(String version, String settings) {
+    private static void want(String settings) {
         for (var cluster : List.of(first, second)) {
-            cluster.version(version);
             cluster.settings(settings);
             cluster.manifest();
         }

@@ -7,25 +7,22 @@ import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Continues with a cluster that an earlier release installed, and whose API servers need a file of the user. */
+/** Continues with a cluster that the previous release installed, and whose API servers need a file of the user. */
 @OnLabHosts.HighlyAvailable
 @Isolated("it measures availability")
 @Tag(Tier.RELEASE)
 class MigrationE2E {
-    private static final String RELEASE_0_3 = "c6061f34";
-    private static final String RELEASE_0_4 = "411cd5c2";
+    private static final String PREVIOUS_RELEASE = "9264df33";
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
     private static final String FLAGS =
             "controlPlaneComponents: {apiServer: {flags: {authentication-config: " + FILE + "}}}\n";
 
-    @ParameterizedTest
-    @ValueSource(strings = {RELEASE_0_4, RELEASE_0_3})
-    void applyMigratesItWithoutAFailedRequestAndARecoveryKeepsTheFile(String commit) {
-        var released = Checkout.released(commit);
+    @Test
+    void applyMigratesItWithoutAFailedRequestAndARecoveryKeepsTheFile() {
+        var released = Checkout.released(PREVIOUS_RELEASE);
         try (var lab = new LabCluster(new LabHosts(3, 0), Map.of(), released)) {
             var hosts = lab.hosts();
             var cluster = new ChangingCluster(lab, "older", hosts.manifest("older"), FLAGS);
@@ -39,21 +36,13 @@ class MigrationE2E {
             cluster.writeData();
 
             lab.upgradeProduct();
-            migrate(lab, cluster, commit);
+            migrate(lab, cluster);
             recover(lab, cluster);
         }
     }
 
-    private static void migrate(LabCluster lab, ChangingCluster cluster, String commit) {
+    private static void migrate(LabCluster lab, ChangingCluster cluster) {
         var hosts = lab.hosts();
-        var drift = lab.client("drift", "-m", cluster.manifest().toString());
-        assertThat(drift.code()).as(drift.output()).isEqualTo(25);
-        assertThat(drift.output()).contains("watchdog");
-        if (commit.equals(RELEASE_0_3)) {
-            assertThat(drift.output())
-                    .containsPattern("initial-cluster-state: .* → existing")
-                    .contains("etcd-servers");
-        }
         try (var probe = new ApiProbe(hosts, 10)) {
             cluster.repair("migrated");
             System.out.println("migration: " + probe.summary());
@@ -61,6 +50,7 @@ class MigrationE2E {
                     .as("load balancer log:%n%s", hosts.balancerLog())
                     .isEmpty();
         }
+        lab.client("drift", "-m", cluster.manifest().toString()).mustSucceed();
         hosts.names()
                 .forEach(host ->
                         assertThat(hosts.onHost(host, "pgrep -ax etcd")).contains("--initial-cluster-state=existing"));

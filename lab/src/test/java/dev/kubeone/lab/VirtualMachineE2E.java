@@ -13,12 +13,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Tests what containers cannot show: cgroup v2, modules, AppArmor, swap, a power cut and a patch with a reboot, all on a slow host. */
+/**
+ * Tests what containers cannot show: cgroup v2, modules, AppArmor, swap, a power cut and a patch with a reboot. Emulation
+ * can start pods more slowly than the product waits for them, so the machine gets only the pod network, kube-proxy and
+ * the probe pods.
+ */
 @OnLabHosts
 @Isolated("emulation needs both cores")
 @Tag(Tier.RELEASE)
 class VirtualMachineE2E {
     private static final String VM = LabHosts.PREFIX + "vm";
+
+    private static final String TAINT = "{key: example.test/emulated, effect: NoSchedule}";
 
     private LabCluster lab;
     private ChangingCluster cluster;
@@ -30,8 +36,11 @@ class VirtualMachineE2E {
             lab = started;
             cluster = new ChangingCluster(lab, "emulated", lab.hosts().manifest("emulated"), "");
             cluster.controlPlanes.addAll(lab.hosts().names());
+            cluster.change(
+                    "features: {coreDNS: {replicas: 1}, nodeLocalDNS: {deploy: false}, metricsServer: {enable: false}}");
             cluster.apply().mustSucceed();
-            cluster.settings("staticWorkers:\n  hosts:\n" + lab.hosts().lab("vm", "up", VM, cluster.address(2)));
+            var entry = lab.hosts().lab("vm", "up", VM, cluster.address(2));
+            cluster.settings("staticWorkers:\n  hosts:\n" + entry.replace("{", "{taints: [" + TAINT + "], "));
             assertThat(onVm("cat /proc/swaps /proc/modules"))
                     .contains("/dev/vdb")
                     .doesNotContain("br_netfilter");

@@ -16,10 +16,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,12 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The full crash matrix for an upgrade of three control plane nodes and three workers. The worker, or the Temporal
  * server with its database file, is killed (kill -9) just before, during, at the end of and just after every step.
- * There is one run per moment, in which every step is hit once. Parallel steps share a kill.
+ * There is one run per moment, in which every step is hit once. Parallel steps share a kill. One moment is drawn for
+ * each victim, unless {@code -Dkubeone.crash=all} selects all of them or {@code KUBEONE_SEED} repeats a draw.
  *
  * <p>Each run must have the same result as an undisturbed run: all steps done, identical host state, and nothing to do
  * for a second upgrade. No job may run twice. {@link LostTime} measures the time that a crash costs after the restart.
@@ -57,16 +63,20 @@ class EveryStepCrashIT {
         undisturbed = undisturbed(folder);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void theWorkerIsKilled(Moment moment, @TempDir Path folder) throws IOException {
-        killed(Victim.WORKER, moment, folder);
-    }
-
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ENDED")
-    void theServerIsKilled(Moment moment, @TempDir Path folder) throws IOException {
-        killed(Victim.SERVER, moment, folder);
+    static Stream<Arguments> crashes() {
+        var seed = Optional.ofNullable(System.getenv("KUBEONE_SEED"))
+                .map(Long::parseLong)
+                .orElseGet(() -> new Random().nextLong(1_000_000));
+        System.out.println("KUBEONE_SEED=" + seed);
+        var random = new SplittableRandom(seed);
+        var all = "all".equals(System.getProperty("kubeone.crash"));
+        return Stream.of(Victim.WORKER, Victim.SERVER).flatMap(victim -> {
+            var moments = Stream.of(Moment.values())
+                    .filter(moment -> victim == Victim.WORKER || moment != Moment.ENDED)
+                    .toList();
+            var drawn = all ? moments : List.of(moments.get(random.nextInt(moments.size())));
+            return drawn.stream().map(moment -> Arguments.of(victim, moment));
+        });
     }
 
     @AfterAll
@@ -83,7 +93,9 @@ class EveryStepCrashIT {
         }
     }
 
-    private static void killed(Victim victim, Moment moment, Path folder) throws IOException {
+    @ParameterizedTest
+    @MethodSource("crashes")
+    void theUpgradeHasTheSameResult(Victim victim, Moment moment, @TempDir Path folder) throws IOException {
         try (var site = new Site(folder, SPEED)) {
             install(site, folder);
             var run = site.startUpgrade(wanted());

@@ -50,12 +50,17 @@ download_program() { # <version> <name> <file>
 }
 
 # conda-forge provides all seven binaries for some versions. Requires micromamba, and fails if the version is unavailable.
+from_conda_forge() { # <version> <option…>
+  [[ ${LAB_BUILD:-0} != 1 ]] && command -v micromamba >/dev/null &&
+    micromamba create -y -q "${@:2}" -c conda-forge kubernetes-{server,node,client}="${1#v}"
+}
+
+has_packaged_programs() { from_conda_forge "$1" --dry-run -p "$mirror/src/conda-$1" >/dev/null 2>&1; }
+
 packaged_programs() { # <version> <folder>
-  local place=$mirror/src/conda-$1 version=${1#v} name
-  if [[ ${LAB_BUILD:-0} == 1 ]] || ! command -v micromamba >/dev/null; then return 1; fi
+  local place=$mirror/src/conda-$1 name
   rm -rf "$place"
-  micromamba create -y -q -p "$place" -c conda-forge "kubernetes-server=$version" "kubernetes-node=$version" \
-    "kubernetes-client=$version" >>"$mirror/log/conda.log" 2>&1 || return 1
+  from_conda_forge "$1" -p "$place" >>"$mirror/log/conda.log" 2>&1 || return 1
   for name in "${node_binaries[@]}" "${control_plane_binaries[@]}"; do
     install -m 755 "$place/bin/$name" "$2/$name.part" || return 1
     mv "$2/$name.part" "$2/$name" || return 1

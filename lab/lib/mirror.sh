@@ -4,6 +4,8 @@
 #          from the Go module proxy and Debian packages.
 # Usage:   mirror.sh build [VERSION…]    build the missing parts; resumes an interrupted build
 #          mirror.sh check [VERSION…]    succeed if nothing is missing
+#          mirror.sh build-minimal|check-minimal [VERSION…]   the same, with only the containerd that a default install gets
+#          mirror.sh downloadable VERSION   succeed if its Kubernetes binaries need not be compiled
 #          mirror.sh aws                 add the parts for the emulated AWS
 #          mirror.sh cloud               add the parts for the emulated AWS and Hetzner Cloud
 #          mirror.sh systems [VERSION…]  add packages for operating systems other than Debian 12
@@ -179,10 +181,12 @@ versions=("${@:2}")
 if [[ ${#versions[@]} == 0 ]]; then versions=("${default_versions[@]}"); fi
 versions=("${versions[@]/#v/}")
 versions=("${versions[@]/#/v}")
+if [[ ${1:-} == *-minimal ]]; then containerd_versions=("${containerd_versions[-1]}"); fi
 
 case ${1:-} in
-  build) locked mirror build ;;
-  check) check ;;
+  build | build-minimal) locked mirror build ;;
+  check | check-minimal) check ;;
+  downloadable) official_programs || has_packaged_programs "${versions[0]}" ;;
   systems) locked mirror other_systems ;;
   aws) locked mirror aws ;;
   cloud) locked mirror cloud ;;
@@ -190,7 +194,7 @@ case ${1:-} in
   conformance) locked mirror conformance ;;
   servers) locked mirror servers ;;
   *)
-    sed -n '5,12p' "$0" >&2
+    sed -n '5,14p' "$0" >&2
     exit 2
     ;;
 esac

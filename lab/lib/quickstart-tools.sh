@@ -65,7 +65,6 @@ up_to_date() {
       \( -path '*/src/*' -o -name pom.xml \) -type f -newer "$here/target/kubeone/lib/.built" -print 2>/dev/null || echo unknown) ]]
 }
 
-# Formatting and static analysis are left to ./mvnw verify.
 build() {
   cd "$here"
   ./mvnw -q -B -ntp -Dquick -pl distribution -am package
@@ -79,13 +78,13 @@ wait_for() {
   [[ -x $(tail -n 1 "$folder/temporal.log") ]]
 }
 
-mirror_has() { "$here/lab/lib/mirror.sh" check "$1" >/dev/null 2>&1; }
+mirror_has() { "$here/lab/lib/mirror.sh" check-minimal "$1" >/dev/null 2>&1; }
 
-can_download() { curl -fsS -m 5 -o /dev/null "https://dl.k8s.io/release/$1/bin/linux/amd64/kubeadm.sha256" 2>/dev/null; }
+can_download() { "$here/lab/lib/mirror.sh" downloadable "$1"; }
 
-# Real hosts get the README's release unless it would have to be compiled. Only --real extends a mirror.
+# Real hosts get the README's release unless it would have to be compiled. Only root can extend a mirror.
 choose_version() {
-  if ! mirror_has "$readme_version" && ! { [[ $option == " --real" ]] && can_download "$readme_version"; }; then
+  if ! mirror_has "$readme_version" && ! { [[ $EUID == 0 ]] && can_download "$readme_version"; }; then
     kubernetes=${fallback_version#v}
     show "Installing Kubernetes $kubernetes, because the mirror lacks the README's release. To add it: lab/lab mirror $readme_version"
   fi

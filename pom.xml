@@ -36,7 +36,12 @@
   </modules>
 
   <properties>
-    <it.compilerLevel>1</it.compilerLevel>
+    <kubeone.analysis>false</kubeone.analysis>
+    <!-- The default collector, and picocli's search for Groovy, slow down short test processes. -->
+    <test.jvm>-Xshare:auto -XX:+UseSerialGC -Xms768m -Xmn384m -Dpicocli.disable.closures=true</test.jvm>
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</test.jit>
+    <!-- RSA keys and digests need the optimizing compiler. The thresholds reserve it for such code. -->
+    <jit.for.crypto>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=600000</jit.for.crypto>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
@@ -453,6 +458,11 @@
       <plugins>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-clean-plugin</artifactId>
+          <version>3.5.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
         </plugin>
@@ -487,6 +497,22 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>3.11.0</version>
+        <configuration>
+          <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+            </includes>
+            <palantirJavaFormat>
+              <version>${palantir.format.version}</version>
+            </palantirJavaFormat>
+            <removeUnusedImports/>
+          </java>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
@@ -517,22 +543,26 @@
         <version>3.6.1</version>
         <configuration>
           <trimStackTrace>true</trimStackTrace>
-          <argLine>-Xshare:auto -XX:TieredStopAtLevel=1</argLine>
+          <printSummary>false</printSummary>
+          <argLine>${test.jvm} ${test.jit}</argLine>
           <environmentVariables>
             <!-- As in the launchers. Without a locale, Java uses ASCII for file names and arguments. -->
             <LC_ALL>C.UTF-8</LC_ALL>
           </environmentVariables>
           <systemPropertyVariables>
             <kubeone.testLog>${test.log}</kubeone.testLog>
+            <kubeone.analysis>${kubeone.analysis}</kubeone.analysis>
             <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
             <!-- A test that hangs fails and says where; the longest unit test takes a minute on a busy machine. -->
             <junit.jupiter.execution.timeout.default>10 m</junit.jupiter.execution.timeout.default>
-            <!-- Two classes side by side, each in its own order. -->
+            <!-- Classes run in parallel, each in its own order. -->
             <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
             <junit.jupiter.execution.parallel.mode.default>same_thread</junit.jupiter.execution.parallel.mode.default>
             <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
             <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
-            <junit.jupiter.execution.parallel.config.fixed.parallelism>2</junit.jupiter.execution.parallel.config.fixed.parallelism>
+            <junit.jupiter.execution.parallel.config.fixed.parallelism>3</junit.jupiter.execution.parallel.config.fixed.parallelism>
+            <!-- The default pool starts another class whenever a thread waits for a response, so it does not keep this limit. -->
+            <junit.jupiter.execution.parallel.config.executor-service>WORKER_THREAD_POOL</junit.jupiter.execution.parallel.config.executor-service>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -542,7 +572,8 @@
         <version>3.6.1</version>
         <configuration>
           <trimStackTrace>true</trimStackTrace>
-          <argLine>-Xshare:auto -XX:TieredStopAtLevel=${it.compilerLevel}</argLine>
+          <printSummary>false</printSummary>
+          <argLine>${test.jvm} ${test.jit}</argLine>
           <environmentVariables>
             <!-- As in the launchers. Without a locale, Java uses ASCII for file names and arguments. -->
             <LC_ALL>C.UTF-8</LC_ALL>
@@ -551,6 +582,11 @@
             <kubeone.testLog>${test.log}</kubeone.testLog>
             <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
             <junit.jupiter.execution.timeout.default>40 m</junit.jupiter.execution.timeout.default>
+            <!-- For the modules that run their classes in parallel. -->
+            <junit.jupiter.execution.parallel.mode.default>same_thread</junit.jupiter.execution.parallel.mode.default>
+            <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
+            <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
+            <junit.jupiter.execution.parallel.config.fixed.parallelism>3</junit.jupiter.execution.parallel.config.fixed.parallelism>
           </systemPropertyVariables>
           <includes>
             <include>**/*IT.java</include>
@@ -571,6 +607,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.7.0</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <goals>
@@ -594,15 +631,40 @@
 
   <profiles>
     <profile>
-      <!-- Formatting and static analysis. ./quickstart skips them with -Dquick. -->
+      <!-- Formatting and static analysis, which .ci/run enables. -->
       <id>analysis</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <properties>
+        <kubeone.analysis>true</kubeone.analysis>
+      </properties>
       <build>
         <plugins>
+          <plugin>
+            <!-- Classes that were compiled without this profile would count as up to date, and not be analyzed. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>remove-unanalyzed-classes</id>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <phase>initialize</phase>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                        <include>generated-*sources/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -643,18 +705,6 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <includes>
-                  <include>src/*/java/**/*.java</include>
-                </includes>
-                <palantirJavaFormat>
-                  <version>${palantir.format.version}</version>
-                </palantirJavaFormat>
-                <removeUnusedImports/>
-              </java>
-            </configuration>
             <executions>
               <execution>
                 <goals>
@@ -676,6 +726,7 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
+        <skipITs>true</skipITs>
       </properties>
       <build>
         <plugins>

@@ -9,6 +9,10 @@
   <artifactId>activities</artifactId>
   <description>Doing: the Kubernetes API, object storage, notices, and steps as Temporal activities</description>
 
+  <properties>
+    <test.jit>${jit.for.crypto}</test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.kubeone</groupId>
@@ -115,10 +119,6 @@
           <systemPropertyVariables combine.children="append">
             <!-- Each class has its own API server, and waits for it most of the time. -->
             <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
-            <junit.jupiter.execution.parallel.mode.default>same_thread</junit.jupiter.execution.parallel.mode.default>
-            <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
-            <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
-            <junit.jupiter.execution.parallel.config.fixed.parallelism>3</junit.jupiter.execution.parallel.config.fixed.parallelism>
             <!-- The default pool starts another class whenever a thread waits for a response, so it does not keep this limit. -->
             <junit.jupiter.execution.parallel.config.executor-service>WORKER_THREAD_POOL</junit.jupiter.execution.parallel.config.executor-service>
           </systemPropertyVariables>

@@ -9,6 +9,10 @@
   <artifactId>client-cli</artifactId>
   <description>kubeone-client: parse, start or ask, print</description>
 
+  <properties>
+    <test.jit>${jit.for.crypto}</test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.kubeone</groupId>
@@ -68,19 +72,5 @@
         </includes>
       </resource>
     </resources>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- As in the launcher, RSA keys need the optimizing compiler. The thresholds reserve it for such code. -->
-          <argLine>-Xshare:auto -XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=600000</argLine>
-          <systemPropertyVariables>
-            <!-- Commands have a time limit, and the tests of another module already run at the same time. -->
-            <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
   </build>
 </project>

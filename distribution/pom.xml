@@ -40,7 +40,6 @@
         <!-- A jar of an earlier build must not stay in lib/. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
-        <version>3.5.0</version>
         <executions>
           <execution>
             <id>remove-earlier-distribution</id>

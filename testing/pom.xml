@@ -26,7 +26,6 @@
         <!-- This module is built first, so every build starts with an empty log. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
-        <version>3.5.0</version>
         <executions>
           <execution>
             <id>remove-earlier-test-log</id>

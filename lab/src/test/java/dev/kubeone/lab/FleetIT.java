@@ -12,9 +12,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Uses a fleet of three simulated clusters at two sites through the shipped client, with signatures. */
 @Chained
+@ResourceLock(LabHosts.THIRD_LANE)
 class FleetIT {
     private static final String WAVES = """
             - {name: canary, soak: 2s, clusters: [{manifest: dev-1.yaml}]}

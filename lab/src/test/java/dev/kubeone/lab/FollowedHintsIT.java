@@ -14,9 +14,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Pastes the commands that refused, parked and cancelled runs suggest, on simulated clusters whose files have no default names. */
 @Chained
+@ResourceLock(LabHosts.USUAL)
 class FollowedHintsIT {
     private static final int REFUSED = 21;
     private static final int WAITING = 23;

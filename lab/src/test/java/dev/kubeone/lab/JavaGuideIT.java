@@ -12,7 +12,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs the program and the command of {@code docs/guides/java.md} against the shipped libraries, in local mode. */
 @NeedsLab
-@ResourceLock(LabHosts.USUAL)
+@ResourceLock(LabHosts.THIRD_LANE)
 class JavaGuideIT {
     @Test
     void theProgramInstallsAClusterThatTheCommandLineAgreesWith(@TempDir Path directory) throws IOException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The shipped client and worker replace all hosts of a simulated cluster that has both kinds of schedule. */
 @NeedsLab
-@ResourceLock(LabHosts.USUAL)
+@ResourceLock(LabHosts.SECOND_LANE)
 @Chained
 class ReplaceHostsIT {
 

@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Analysis;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -22,6 +23,7 @@ class ScriptsTest {
     private static final Set<String> NOT_OUR_FILES = Set.of("mvnw");
 
     @Test
+    @Analysis
     void allScriptsPassShellcheck() throws IOException {
         var scripts = scripts();
         assertThat(scripts).hasSizeGreaterThan(20);

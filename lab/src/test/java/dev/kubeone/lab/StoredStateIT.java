@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Opens the state directory of each released format, as recorded by lab/lib/record-state.sh. */
 @NeedsLab
-@ResourceLock(LabHosts.USUAL)
+@ResourceLock(LabHosts.SECOND_LANE)
 class StoredStateIT {
     @TempDir
     private Path directory;

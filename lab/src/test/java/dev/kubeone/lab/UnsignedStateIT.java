@@ -37,7 +37,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Schedules and runs as a release without signatures wrote them: no header, and no memo in the schedule's action. */
 @NeedsLab
-@ResourceLock(LabHosts.USUAL)
+@ResourceLock(LabHosts.THIRD_LANE)
 class UnsignedStateIT {
     private static final String FAULT = "an injected fault";
     private static final String UNSIGNED = "the request is unsigned";

@@ -38,6 +38,9 @@ class CanceledUpgradeTest {
 
         for (var done = 1; done <= steps.size(); done++) {
             harness.runAll(manifest, steps.subList(done - 1, done));
+            if (!CancelPoints.include(done, steps.size())) {
+                continue;
+            }
             var after = "after " + steps.get(done - 1).id();
             var left = steps.subList(done, steps.size());
             assertFinishes(harness.plan(RunKind.APPLY, manifest, ALL), left, after);

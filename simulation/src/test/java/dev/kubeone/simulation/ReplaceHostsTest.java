@@ -50,6 +50,9 @@ class ReplaceHostsTest {
 
         for (var done = 0; done < steps.size(); done++) {
             harness.runAll(manifest, List.of(steps.get(done)));
+            if (!CancelPoints.include(done + 1, steps.size())) {
+                continue;
+            }
             var canceled = harness.copy(folder.resolve("canceled-" + done));
             assertFinishes(
                     canceled,

@@ -38,6 +38,7 @@ import dev.kubeone.steps.snapshots.Snapshot;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.StepTime;
 import dev.kubeone.steps.workloads.CheckWorkloads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -214,12 +215,23 @@ class SafetyStepsTest {
         assertThat(run(new CheckWorkloads(), gate, "run-1").message()).contains("2 times in a row");
         var file = Files.createDirectories(faults().getParent()).resolve("cluster.yaml");
 
-        assertThatThrownBy(() -> run(new CheckWorkloads(), gate, "run-2", line -> {
-                    if (line != null && line.contains("passed 1 of 2")) {
-                        assertDoesNotThrow(
-                                () -> Files.writeString(file, "failing: {deployment kube-system/metrics-server: {}}"));
-                    }
-                }))
+        var time = new SkippedTime();
+        var breaking = new Progress() {
+            @Override
+            public void line(String line) {
+                if (line != null && line.contains("passed 1 of 2")) {
+                    assertDoesNotThrow(
+                            () -> Files.writeString(file, "failing: {deployment kube-system/metrics-server: {}}"));
+                }
+            }
+
+            @Override
+            public StepTime time() {
+                return time;
+            }
+        };
+
+        assertThatThrownBy(() -> run(new CheckWorkloads(), gate, "run-2", breaking))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("metrics-server has 0 of 1 replicas");
     }

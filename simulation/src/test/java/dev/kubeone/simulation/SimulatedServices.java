@@ -11,6 +11,9 @@ import java.nio.file.Path;
 
 /** Creates step services for tests on simulated hosts. */
 final class SimulatedServices {
+    /** Like a worker's, these keep what they have rendered from one step to the next. */
+    private static final Components COMPONENTS = new Components(new HelmTemplates());
+
     private SimulatedServices() {}
 
     /** For steps that do not store snapshots. */
@@ -19,12 +22,6 @@ final class SimulatedServices {
     }
 
     static StepServices of(SimulatedWorld world, SnapshotStore store) {
-        return new StepServices(
-                world.hosts(),
-                world.apis(),
-                store,
-                Secrets.WITHOUT_KEY,
-                new DirectWeb(),
-                new Components(new HelmTemplates()));
+        return new StepServices(world.hosts(), world.apis(), store, Secrets.WITHOUT_KEY, new DirectWeb(), COMPONENTS);
     }
 }

@@ -6,13 +6,20 @@ package dev.kubeone.testing;
  * @param cpuMs the machine's processor time while the class ran, divided among the classes that ran in parallel in its module
  * @param skipped why the class or some of its tests were skipped, or ""
  */
-record ClassResult(String name, long wallMs, long cpuMs, String skipped) {
+record ClassResult(String name, long wallMs, long cpuMs, String skipped, int passed, int failed) {
     static ClassResult parse(String line) {
-        var fields = line.split("\t", 4);
-        return new ClassResult(fields[0], Long.parseLong(fields[1]), Long.parseLong(fields[2]), fields[3]);
+        var fields = line.split("\t");
+        return new ClassResult(
+                fields[0],
+                Long.parseLong(fields[1]),
+                Long.parseLong(fields[2]),
+                fields[3],
+                Integer.parseInt(fields[4]),
+                Integer.parseInt(fields[5]));
     }
 
     String line() {
-        return name + "\t" + wallMs + "\t" + cpuMs + "\t" + skipped.replaceAll("\\s+", " ") + "\n";
+        return name + "\t" + wallMs + "\t" + cpuMs + "\t" + skipped.replaceAll("\\s+", " ") + "\t" + passed + "\t"
+                + failed + "\n";
     }
 }

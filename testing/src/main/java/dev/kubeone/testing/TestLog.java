@@ -25,6 +25,8 @@ public final class TestLog implements TestExecutionListener {
         final long beganNanos = System.nanoTime();
         long cpuMs;
         String skipped = "";
+        int passed;
+        int failed;
     }
 
     @Override
@@ -39,7 +41,7 @@ public final class TestLog implements TestExecutionListener {
     public synchronized void executionSkipped(TestIdentifier test, String reason) {
         var owner = running.get(className(test));
         if (owner == null) {
-            append(test, 0, 0, reason);
+            append(new ClassResult(simpleName(test), 0, 0, reason, 0, 0));
         } else {
             owner.skipped = reason;
         }
@@ -53,11 +55,16 @@ public final class TestLog implements TestExecutionListener {
         }
         if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
             owner.skipped = result.getThrowable().map(Throwable::getMessage).orElse("no reason given");
+        } else if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+            owner.failed++;
+        } else if (test.isTest()) {
+            owner.passed++;
         }
         if (isClass(test)) {
             charge();
             running.remove(className(test));
-            append(test, (System.nanoTime() - owner.beganNanos) / 1_000_000, owner.cpuMs, owner.skipped);
+            var wallMs = (System.nanoTime() - owner.beganNanos) / 1_000_000;
+            append(new ClassResult(simpleName(test), wallMs, owner.cpuMs, owner.skipped, owner.passed, owner.failed));
         }
     }
 
@@ -94,8 +101,11 @@ public final class TestLog implements TestExecutionListener {
         return segments.size() < 2 ? "" : segments.get(1).getValue();
     }
 
-    private static void append(TestIdentifier test, long wallMs, long cpuMs, String skipped) {
-        var result = new ClassResult(className(test).replaceFirst(".*\\.", ""), wallMs, cpuMs, skipped);
+    private static String simpleName(TestIdentifier test) {
+        return className(test).replaceFirst(".*\\.", "");
+    }
+
+    private static void append(ClassResult result) {
         Optional.ofNullable(System.getProperty("kubeone.testLog")).map(Path::of).ifPresent(file -> {
             try {
                 Files.createDirectories(file.resolveSibling("."));

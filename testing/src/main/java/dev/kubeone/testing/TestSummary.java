@@ -3,6 +3,7 @@ package dev.kubeone.testing;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,9 +12,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Prints the slowest classes of a {@link TestLog}, the skipped ones, and the commands that run more tests. */
+/** Prints the totals of a {@link TestLog}, its slowest classes, and what was skipped. */
 public final class TestSummary {
-    private static final int SLOWEST = 20;
+    private static final int NAMED = 3;
 
     private TestSummary() {}
 
@@ -25,40 +26,40 @@ public final class TestSummary {
     }
 
     static String of(List<ClassResult> results) {
+        var failed = results.stream().mapToInt(ClassResult::failed).sum();
+        var passed = results.stream().mapToInt(ClassResult::passed).sum();
         return """
 
-                Slowest test classes:
-                  wall s   CPU s
-                %s
+                Tests run: %d, Failures: %d
+                Slowest classes: %s
                 Skipped in whole or in part:
-                %s
-                To run more tests, as root on Debian (see docs/contributing/testing.md):
-                  .ci/run                 installs their tools, and adds the real Temporal server and lab hosts
-                  .ci/run nightly         long scenarios on lab clusters, and slow tests without a cluster
-                  .ci/run release         conformance, benchmarks, scale, a large backup and a virtual machine
+                %stesting/target/tests.tsv lists every class. To run the skipped ones, run .ci/run as root on Debian.
 
-                """.formatted(slowest(results), skipped(results));
+                """.formatted(passed + failed, failed, slowest(results), skipped(results));
     }
 
     private static String slowest(List<ClassResult> results) {
         return results.stream()
-                .filter(result -> result.wallMs() >= 1000)
                 .sorted(Comparator.comparingLong(ClassResult::wallMs).reversed())
-                .limit(SLOWEST)
-                .map(result -> "%8d%8d  %s\n".formatted(result.wallMs() / 1000, result.cpuMs() / 1000, result.name()))
-                .collect(joining());
+                .limit(NAMED)
+                .map(result -> result.name() + " " + result.wallMs() / 1000 + " s")
+                .collect(joining(", "));
     }
 
     private static String skipped(List<ClassResult> results) {
         var byReason = results.stream()
                 .filter(result -> !result.skipped().isEmpty())
                 .sorted(Comparator.comparing(ClassResult::name))
-                .collect(groupingBy(TestSummary::reason, TreeMap::new, mapping(ClassResult::name, joining(", "))));
+                .collect(groupingBy(TestSummary::reason, TreeMap::new, mapping(ClassResult::name, toList())));
         return byReason.isEmpty()
                 ? "  none\n"
                 : byReason.entrySet().stream()
-                        .map(group -> "  " + group.getKey() + "\n    " + group.getValue() + "\n")
+                        .map(group -> "  " + names(group.getValue()) + ": " + group.getKey() + "\n")
                         .collect(joining());
+    }
+
+    private static String names(List<String> classes) {
+        return classes.size() > NAMED ? classes.size() + " classes" : String.join(", ", classes);
     }
 
     /** Removes what JUnit puts before a test's own reason. */

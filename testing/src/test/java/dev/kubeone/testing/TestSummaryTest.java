@@ -9,20 +9,19 @@ class TestSummaryTest {
     @Test
     void listsTheSlowestFirstAndGroupsSkippedClassesByReason() {
         var results = Stream.of(
-                        new ClassResult("FastTest", 2_000, 1_000, ""),
-                        new ClassResult("SlowIT", 90_000, 31_000, "Assumption failed: SKIPPED: needs\nsshd"),
-                        new ClassResult("OtherIT", 0, 0, "Environment variable [X] does not exist ==> needs sshd"))
+                        new ClassResult("FastTest", 2_000, 1_000, "", 5, 1),
+                        new ClassResult("SlowIT", 90_000, 31_000, "Assumption failed: SKIPPED: needs\nsshd", 2, 0),
+                        new ClassResult(
+                                "OtherIT", 0, 0, "Environment variable [X] does not exist ==> needs sshd", 0, 0))
                 .flatMap(result -> result.line().lines())
                 .map(ClassResult::parse)
                 .toList();
 
         assertThat(TestSummary.of(results)).contains("""
-                      90      31  SlowIT
-                       2       1  FastTest
-
+                Tests run: 8, Failures: 1
+                Slowest classes: SlowIT 90 s, FastTest 2 s, OtherIT 0 s
                 Skipped in whole or in part:
-                  needs sshd
-                    OtherIT, SlowIT
+                  OtherIT, SlowIT: needs sshd
                 """);
     }
 }

@@ -24,6 +24,7 @@ import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.testing.Analysis;
 import dev.kubeone.testing.HttpClients;
 import java.time.Clock;
 import java.util.Random;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the direction of dependencies, and that a step consists of one class and one registration. */
+@Analysis
 class ArchitectureTest {
     private static final JavaClasses PRODUCT = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -18,6 +18,7 @@ import dev.kubeone.manifests.schema.MapOf;
 import dev.kubeone.manifests.schema.Shape;
 import dev.kubeone.manifests.schema.Type;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.testing.Analysis;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayDeque;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * Every manifest field that is not listed as a gap is implemented, so implementation code must read it. Code that only
  * parses, validates, compares, copies or writes manifests does not count.
  */
+@Analysis
 class CarriedOutTest {
     private static final Pattern ONLY_READS = Pattern.compile(
             "dev\\.kubeone\\.model\\.(manifest\\.(?!beside)[a-z]+|schema|terraform|credentials)(\\..*)?");

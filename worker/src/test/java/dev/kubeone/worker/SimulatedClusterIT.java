@@ -26,8 +26,10 @@ class SimulatedClusterIT {
     static final int JOBS = 4 * 6 + 3 + 4 + 4 + 4;
 
     @Test
-    void aClusterIsInstalledUpgradedAcrossAWorkerRestartAndReconciled(@TempDir Path folder) {
-        try (var site = new Site(folder, 100, Map.of(), Optional.empty(), new InMemoryServer())) {
+    void aClusterIsInstalledUpgradedAcrossAWorkerRestartAndReconciled(@TempDir Path folder)
+            throws ReflectiveOperationException {
+        var server = new InMemoryServer();
+        try (var site = new Site(folder, 100, Map.of(), Optional.empty(), server)) {
             site.startWorker();
             var installed = site.result(site.start(ExampleCluster.named("demo", "1.33.13", 3)), 120);
             assertThat(installed.state())
@@ -44,6 +46,10 @@ class SimulatedClusterIT {
                                     step.name().equals("KubeadmUpgradeApply") && step.state() == StepState.DONE));
             site.replaceWorker();
             assertThat(site.closed(upgrade)).isFalse();
+            // This server cannot list runs, so the new worker gets the interrupted steps only after their heartbeat
+            // timeout.
+            site.awaitWorker();
+            server.skip(Duration.ofMinutes(1));
             assertThat(site.result(upgrade, 240).state()).isEqualTo(RunState.DONE);
             site.journals().assertEachJobRanOnce(UpgradeSteps.INSTALLED + UpgradeSteps.UPGRADED);
 

@@ -40,7 +40,9 @@ final class WorkerArchive {
     }
 
     private static @Nullable Path make() {
-        if (CLASS_PATH.stream().map(Path::of).anyMatch(Files::isDirectory)) {
+        // Without the real server, too few tests start a worker to make up for the archive's creation.
+        if (System.getenv("KUBEONE_TEMPORAL") == null
+                || CLASS_PATH.stream().map(Path::of).anyMatch(Files::isDirectory)) {
             return null;
         }
         var file = Path.of("target", "worker.jsa").toAbsolutePath();

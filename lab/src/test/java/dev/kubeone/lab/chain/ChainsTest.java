@@ -76,20 +76,18 @@ class ChainsTest {
     }
 
     @Test
-    void theScriptAndTheResultsListEveryChain() {
+    void theScriptAndTheTestingGuideListEveryChain() {
         var names = CHAINS.stream().map(Chain::name).toList();
 
         assertThat(Checkout.read(".ci/run")).contains("chains=(" + String.join(" ", names) + ")");
-        assertThat(Checkout.read("docs/reference/tested.md"))
-                .contains(names.stream()
-                        .map(name -> "\n| `.ci/run nightly " + name + "` | ")
-                        .toList());
+        assertThat(Checkout.read("docs/contributing/testing.md"))
+                .contains(names.stream().map(name -> "\n| `" + name + "` | ").toList());
     }
 
     @Test
-    void theResultsListEveryReleaseClass() throws IOException {
-        var rows = Pattern.compile("(?m)^\\| `\\.ci/run release (\\w+)`")
-                .matcher(Checkout.read("docs/reference/tested.md"));
+    void theTestingGuideListsEveryReleaseClass() throws IOException {
+        var rows =
+                Pattern.compile("(?m)^\\| `(\\w+(?:IT|E2E))` ").matcher(Checkout.read("docs/contributing/testing.md"));
         var tagged = new ArrayList<String>();
         try (var modules = Files.newDirectoryStream(Checkout.ROOT, module -> Files.exists(module.resolve(TESTS)))) {
             for (var module : modules) {

@@ -2,6 +2,7 @@ package dev.kubeone.manifests.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.manifests.generated.Seeds;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -9,12 +10,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Verifies that each reader handles any input within its resource limits and without throwing. Runs the seed inputs,
- * the regression corpus, and then up to {@value #USUAL} generated inputs within {@value #SECONDS} seconds of CPU time.
- * Set {@code -Dfuzz.inputs=1000000} for a fixed number of inputs, and {@code -Dfuzz.seed} for different ones.
+ * the regression corpus, and then a few generated inputs, or many in the nightly tier.
+ * Set {@code -Dfuzz.inputs=1000000} for another number of inputs, and {@code -Dfuzz.seed} for different ones.
  */
 class FuzzTest {
-    private static final int USUAL = 5_000;
-    private static final int SECONDS = 4;
+    private static final int INPUTS = Integer.getInteger("fuzz.inputs", Seeds.MANY ? 20_000 : 300);
 
     @ParameterizedTest
     @EnumSource
@@ -24,22 +24,16 @@ class FuzzTest {
         for (Path kept : Inputs.kept(target)) {
             reads(target, Inputs.content(kept), "kept as " + kept);
         }
-        Integer asked = Integer.getInteger("fuzz.inputs");
         long seed = Long.getLong("fuzz.seed", 7L);
         Mutator mutator = new Mutator(Inputs.seeds(target), new Random(seed));
-        long start = Spent.byThisThread().nanos();
         int tried = 0;
         int good = 0;
-        while (tried < (asked == null ? USUAL : asked) && (asked != null || inTime(start))) {
+        while (tried < INPUTS) {
             good += reads(target, mutator.next(), "input " + tried + " of seed " + seed) ? 1 : 0;
             tried++;
         }
         System.out.printf("%s: %d inputs were read, %d of them good%n", target.title(), tried, good);
         assertThat(good).as("good inputs, so that all of the reader is met").isBetween(1, tried - 1);
-    }
-
-    private static boolean inTime(long start) {
-        return Spent.byThisThread().nanos() - start < SECONDS * 1_000_000_000L;
     }
 
     private static boolean reads(Target target, byte[] input, String what) {

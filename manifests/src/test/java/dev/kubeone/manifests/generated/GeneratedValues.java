@@ -76,6 +76,10 @@ final class GeneratedValues {
                 mapping.put(field.name(), of(field.type()));
             }
         }
+        // A registry has one kind of credential. Validation would otherwise reject nearly all with an identity token.
+        if (mapping.containsKey("identityToken") && random.nextBoolean()) {
+            mapping.keySet().retainAll(List.of("identityToken"));
+        }
         return mapping;
     }
 

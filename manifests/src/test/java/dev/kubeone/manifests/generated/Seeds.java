@@ -8,7 +8,15 @@ import java.util.stream.IntStream;
 
 /** Checks a property against many generated inputs and reports the seed of a failing input. */
 public final class Seeds {
+    /** The nightly tier sets {@code -Dkubeone.cases=many}. */
+    public static final boolean MANY = "many".equals(System.getProperty("kubeone.cases"));
+
     private Seeds() {}
+
+    /** Returns the seeds to try: that many in the nightly tier, and otherwise a tenth. */
+    public static IntStream upTo(int many) {
+        return IntStream.range(0, MANY ? many : many / 10);
+    }
 
     /** An invariant that every input must satisfy. */
     @FunctionalInterface
@@ -16,9 +24,9 @@ public final class Seeds {
         void check(String input) throws Exception;
     }
 
-    /** Checks the inputs generated from consecutive seeds, starting at 0. */
+    /** Checks the inputs generated from the seeds {@link #upTo} that number. */
     public static void check(int inputs, Function<Random, String> generator, Property property) {
-        assertAll(IntStream.range(0, inputs).mapToObj(seed -> () -> {
+        assertAll(upTo(inputs).mapToObj(seed -> () -> {
             String input = generator.apply(new Random(seed));
             try {
                 property.check(input);

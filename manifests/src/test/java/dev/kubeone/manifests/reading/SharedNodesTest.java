@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.generated.GeneratedManifests;
+import dev.kubeone.manifests.generated.Seeds;
 import dev.kubeone.manifests.generated.SharedNodes;
 import dev.kubeone.manifests.migration.ManifestVersion;
 import dev.kubeone.manifests.migration.Migrated;
@@ -45,7 +46,7 @@ class SharedNodesTest {
     private static final Map<String, String> CREDENTIALS = Map.of("cloudConfig", "[Global]", "csiConfig", "[Other]");
 
     static IntStream seeds() {
-        return IntStream.range(0, MANIFESTS);
+        return Seeds.upTo(MANIFESTS);
     }
 
     @Test

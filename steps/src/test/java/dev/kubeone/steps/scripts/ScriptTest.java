@@ -10,6 +10,7 @@ import dev.kubeone.steps.operation.reset.ResetHost;
 import dev.kubeone.steps.runtime.InstallContainerd;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.Step;
+import dev.kubeone.testing.Analysis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -109,13 +110,18 @@ class ScriptTest {
     }
 
     @Test
-    void scriptsPutTogetherPassShellcheck(@TempDir Path folder) throws Exception {
-        var command = new ArrayList<>(List.of("shellcheck", "-s", "bash", "-e", EXCLUDED));
+    void bashParsesScriptsPutTogether(@TempDir Path folder) throws Exception {
         for (var script : together(folder)) {
-            command.add(script.toString());
             var parsed = run("bash", "-n", script.toString());
             assertThat(parsed.code()).as(parsed.text()).isZero();
         }
+    }
+
+    @Test
+    @Analysis
+    void scriptsPutTogetherPassShellcheck(@TempDir Path folder) throws Exception {
+        var command = new ArrayList<>(List.of("shellcheck", "-s", "bash", "-e", EXCLUDED));
+        together(folder).forEach(script -> command.add(script.toString()));
         Assumptions.assumeTrue(run("sh", "-c", "command -v shellcheck").code() == 0, "shellcheck is not installed");
         var checked = run(command.toArray(String[]::new));
         assertThat(checked.code()).as(checked.text()).isZero();

@@ -4,8 +4,10 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
  */
 record ScriptReads(Set<String> required, Set<String> optional, Set<String> families) {
     private static final Pattern FUNCTION = Pattern.compile("([a-z_0-9]+)\\(\\) .*");
+    private static final Pattern WORD = Pattern.compile("[\\w-]+");
     private static final Pattern COMMENT = Pattern.compile("^\\s*#.*$", Pattern.MULTILINE);
     private static final Pattern READ =
             Pattern.compile("\\$(?:([A-Z][A-Z0-9_]*+)|\\{#?([A-Z][A-Z0-9_]*+)(?![a-z])(:?[-+=?])?)");
@@ -43,7 +46,14 @@ record ScriptReads(Set<String> required, Set<String> optional, Set<String> famil
             "RANDOM",
             "SECONDS");
 
+    /** Most steps have the same script for several OS families. */
+    private static final Map<String, ScriptReads> KNOWN = new ConcurrentHashMap<>();
+
     static ScriptReads of(String script) {
+        return KNOWN.computeIfAbsent(script, ScriptReads::read);
+    }
+
+    private static ScriptReads read(String script) {
         var text = COMMENT.matcher(script).replaceAll("");
         var code = reached(text);
         var set = matches(SET, code)
@@ -72,13 +82,10 @@ record ScriptReads(Set<String> required, Set<String> optional, Set<String> famil
         while (!waiting.isEmpty()) {
             var part = waiting.pop();
             code.append(part).append('\n');
-            for (var name : Set.copyOf(functions.keySet())) {
-                if (Pattern.compile("(?<![\\w-])" + name + "(?![\\w-])")
-                        .matcher(part)
-                        .find()) {
-                    waiting.add(functions.remove(name));
-                }
-            }
+            matches(WORD, part)
+                    .map(word -> functions.remove(word.group()))
+                    .filter(Objects::nonNull)
+                    .forEach(waiting::add);
         }
         return code.toString();
     }
@@ -98,7 +105,7 @@ record ScriptReads(Set<String> required, Set<String> optional, Set<String> famil
                 functions.merge(name, line + "\n", String::concat);
             }
             // A function ends on its first line, or on a line that starts with the closing bracket.
-            if (begins.matches() ? line.matches(".*(}|]]|\\))") : line.matches("[})].*")) {
+            if (begins.matches() ? line.matches(".*(}|]]|\\))") : line.startsWith("}") || line.startsWith(")")) {
                 name = "";
             }
         }

@@ -21,8 +21,10 @@ public final class TestSummary {
     /** @param arguments the path of the log, which does not exist if no test ran */
     public static void main(String[] arguments) throws IOException {
         var log = Path.of(arguments[0]);
-        var lines = Files.exists(log) ? Files.readAllLines(log) : List.<String>of();
-        System.out.print(of(lines.stream().map(ClassResult::parse).toList()));
+        if (Files.exists(log)) {
+            System.out.print(
+                    of(Files.readAllLines(log).stream().map(ClassResult::parse).toList()));
+        }
     }
 
     static String of(List<ClassResult> results) {

@@ -8,6 +8,7 @@ import io.temporal.internal.testservice.GRPCServerHelper;
 import io.temporal.internal.testservice.TestServicesStarter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
@@ -18,7 +19,7 @@ final class InMemoryServer implements TestServer {
     private final Server server;
 
     InMemoryServer() {
-        var builder = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", port));
+        var builder = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         GRPCServerHelper.registerServicesAndHealthChecks(services.getServices(), builder);
         try {
             server = builder.build().start();

@@ -39,6 +39,7 @@
     <kubeone.analysis>false</kubeone.analysis>
     <!-- The default collector, and picocli's search for Groovy, slow down short test processes. -->
     <test.jvm>-Xshare:auto -XX:+UseSerialGC -Xms768m -Xmn384m -Dpicocli.disable.closures=true</test.jvm>
+    <test.classesAtOnce>2</test.classesAtOnce>
     <test.jit>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</test.jit>
     <!-- RSA keys and digests need the optimizing compiler. The thresholds reserve it for such code. -->
     <jit.for.crypto>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=600000</jit.for.crypto>
@@ -560,7 +561,7 @@
             <junit.jupiter.execution.parallel.mode.default>same_thread</junit.jupiter.execution.parallel.mode.default>
             <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
             <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
-            <junit.jupiter.execution.parallel.config.fixed.parallelism>3</junit.jupiter.execution.parallel.config.fixed.parallelism>
+            <junit.jupiter.execution.parallel.config.fixed.parallelism>${test.classesAtOnce}</junit.jupiter.execution.parallel.config.fixed.parallelism>
             <!-- The default pool starts another class whenever a thread waits for a response, so it does not keep this limit. -->
             <junit.jupiter.execution.parallel.config.executor-service>WORKER_THREAD_POOL</junit.jupiter.execution.parallel.config.executor-service>
           </systemPropertyVariables>

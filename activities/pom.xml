@@ -119,7 +119,6 @@
           <systemPropertyVariables combine.children="append">
             <!-- Each class has its own API server, and waits for it most of the time. -->
             <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
-            <junit.jupiter.execution.parallel.config.fixed.parallelism>5</junit.jupiter.execution.parallel.config.fixed.parallelism>
             <!-- The default pool starts another class whenever a thread waits for a response, so it does not keep this limit. -->
             <junit.jupiter.execution.parallel.config.executor-service>WORKER_THREAD_POOL</junit.jupiter.execution.parallel.config.executor-service>
           </systemPropertyVariables>

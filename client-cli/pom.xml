@@ -11,6 +11,8 @@
 
   <properties>
     <test.jit>${jit.for.crypto}</test.jit>
+    <!-- Commands wait for retries and timers most of the time. -->
+    <test.classesAtOnce>3</test.classesAtOnce>
   </properties>
 
   <dependencies>

@@ -45,8 +45,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,7 +128,11 @@ class SafetyStepsTest {
     void escalatesFullyThenWaitsForADecision() throws IOException {
         hold();
 
-        assertThatThrownBy(() -> drain(rungs("1", "1", "1", "park"), "run-1"))
+        assertThatThrownBy(() -> run(
+                        new DrainNode(),
+                        step("DrainNode", rungs("60", "60", "60", "park")),
+                        "run-1",
+                        new Skipping(new SkippedTime(), said::add)))
                 .isInstanceOfSatisfying(OperatorException.class, e -> {
                     assertThat(e.failure().kind()).isEqualTo(FailureKind.WAITING_FOR_DECISION);
                     assertThat(e.failure().why())
@@ -215,21 +221,12 @@ class SafetyStepsTest {
         assertThat(run(new CheckWorkloads(), gate, "run-1").message()).contains("2 times in a row");
         var file = Files.createDirectories(faults().getParent()).resolve("cluster.yaml");
 
-        var time = new SkippedTime();
-        var breaking = new Progress() {
-            @Override
-            public void line(String line) {
-                if (line != null && line.contains("passed 1 of 2")) {
-                    assertDoesNotThrow(
-                            () -> Files.writeString(file, "failing: {deployment kube-system/metrics-server: {}}"));
-                }
+        var breaking = new Skipping(new SkippedTime(), line -> {
+            if (line.contains("passed 1 of 2")) {
+                assertDoesNotThrow(
+                        () -> Files.writeString(file, "failing: {deployment kube-system/metrics-server: {}}"));
             }
-
-            @Override
-            public StepTime time() {
-                return time;
-            }
-        };
+        });
 
         assertThatThrownBy(() -> run(new CheckWorkloads(), gate, "run-2", breaking))
                 .isInstanceOf(OperatorException.class)
@@ -325,6 +322,13 @@ class SafetyStepsTest {
                 .source(ObjectSource.of(planned, manifest, ExampleCluster.addons()))
                 .build();
         return step.run(new StepContext(input, SimulatedServices.of(world, store()), progress));
+    }
+
+    private record Skipping(StepTime time, Consumer<String> lines) implements Progress {
+        @Override
+        public void line(String line) {
+            Optional.ofNullable(line).ifPresent(lines);
+        }
     }
 
     private StoredSnapshots store() {

@@ -6,7 +6,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -18,6 +20,8 @@ import org.junit.platform.launcher.TestPlan;
  * <p>Output of a test's own thread belongs to that test. Output of any other thread belongs to all that are running.
  */
 public final class TestOutput implements TestExecutionListener {
+    private static final int MOST_CAUSES = 10;
+
     /** Classes and tests in the order of their start, so each comes after the ones that contain it. */
     private final List<Running> running = new CopyOnWriteArrayList<>();
 
@@ -73,6 +77,13 @@ public final class TestOutput implements TestExecutionListener {
             running.stream()
                     .filter(each -> each.contains(test))
                     .forEach(each -> text.append(each.printed().toString(StandardCharsets.UTF_8)));
+            // Maven's summary has the failure itself, but not its causes.
+            Stream.iterate(
+                            result.getThrowable().map(Throwable::getCause).orElse(null),
+                            Objects::nonNull,
+                            Throwable::getCause)
+                    .limit(MOST_CAUSES)
+                    .forEach(cause -> text.append("Caused by: ").append(cause).append('\n'));
             if (!text.isEmpty()) {
                 var owner = test.getUniqueIdObject().getSegments().get(1).getValue();
                 out.println("Output of " + owner + " " + test.getDisplayName() + ":\n" + text);

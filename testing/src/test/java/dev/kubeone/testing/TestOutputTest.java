@@ -34,7 +34,7 @@ class TestOutputTest {
         void theFailingOne() {
             System.out.println("failing");
             CompletableFuture.runAsync(() -> System.err.println("its thread")).join();
-            throw new AssertionError("as intended");
+            throw new AssertionError("as intended", new IllegalStateException("why"));
         }
     }
 
@@ -45,6 +45,7 @@ class TestOutputTest {
                 setup
                 failing
                 its thread
+                Caused by: java.lang.IllegalStateException: why
 
                 """);
     }

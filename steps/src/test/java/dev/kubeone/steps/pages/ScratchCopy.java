@@ -6,6 +6,7 @@ import java.io.StringWriter;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,11 @@ public final class ScratchCopy {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final String BUILDERS = "io.soabase.recordbuilder.processor.RecordBuilderProcessor";
     private static final String SOURCES = "/src/main/java/";
+
+    static {
+        // Otherwise class loaders share open JAR files, and closing one interrupts the reads of another test.
+        URLConnection.setDefaultUseCaches("jar", false);
+    }
 
     private final Path folder;
     private final List<Path> written = new ArrayList<>();

@@ -2,8 +2,9 @@ package dev.kubeone.lab;
 
 import dev.kubeone.testing.Tier;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Tier.RELEASE)
 class LifecycleE2E {
     /** An empty member that founds a cluster, and a replaced host that stays. */
-    private static final LifecycleSequence REGRESSIONS = LifecycleSequence.parse("1.33.4 lose-disk:1 replace:2");
+    private static final List<String> REGRESSIONS = List.of("1.34.3 lose-disk:1 replace:2");
 
     static Stream<LifecycleSequence> sequences() {
         var written = System.getenv("KUBEONE_SEQUENCE");
@@ -26,11 +27,17 @@ class LifecycleE2E {
             return Stream.of(LifecycleSequence.parse(written));
         }
         var seed = System.getenv("KUBEONE_SEED");
-        var sequence = seed != null
-                ? LifecycleSequence.draw(Long.parseLong(seed), Integer.getInteger("kubeone.events", 8))
-                : REGRESSIONS.andThen(new SplittableRandom(), Integer.getInteger("kubeone.events", 2));
-        System.out.println("sequence: " + sequence);
-        return Stream.of(sequence);
+        return seed != null
+                ? Stream.of(draw(Long.parseLong(seed), 8))
+                : Stream.concat(
+                        REGRESSIONS.stream().map(LifecycleSequence::parse),
+                        Stream.of(draw(new Random().nextInt(1_000_000), 4)));
+    }
+
+    private static LifecycleSequence draw(long seed, int events) {
+        var sequence = LifecycleSequence.draw(seed, Integer.getInteger("kubeone.events", events));
+        System.out.println("seed " + seed + ": " + sequence);
+        return sequence;
     }
 
     @ParameterizedTest

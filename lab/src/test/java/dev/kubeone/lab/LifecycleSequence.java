@@ -25,13 +25,9 @@ record LifecycleSequence(String version, List<Step> steps) {
 
     static LifecycleSequence draw(long seed, int length) {
         var random = new SplittableRandom(seed);
-        return new LifecycleSequence(VERSIONS.get(random.nextInt(VERSIONS.size())), List.of()).andThen(random, length);
-    }
-
-    /** Returns this sequence with that many random events at its end. */
-    LifecycleSequence andThen(SplittableRandom random, int events) {
-        var steps = new ArrayList<>(this.steps);
-        while (steps.size() < this.steps.size() + events) {
+        var version = VERSIONS.get(random.nextInt(VERSIONS.size()));
+        var steps = new ArrayList<Step>();
+        while (steps.size() < length) {
             var past = names(version, steps);
             var urn = LifecycleEvent.ALL.stream()
                     .flatMap(event -> Collections.nCopies(event.weight().applyAsInt(past), event).stream())

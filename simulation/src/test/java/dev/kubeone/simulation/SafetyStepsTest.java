@@ -43,6 +43,8 @@ import dev.kubeone.steps.workloads.CheckWorkloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,12 +129,15 @@ class SafetyStepsTest {
     @Test
     void escalatesFullyThenWaitsForADecision() throws IOException {
         hold();
+        // The node records when it was cordoned by the real clock.
+        var time = new SkippedTime();
+        time.pause(Duration.between(time.now(), Instant.now()));
 
         assertThatThrownBy(() -> run(
                         new DrainNode(),
-                        step("DrainNode", rungs("60", "60", "60", "park")),
+                        step("DrainNode", rungs("9", "9", "9", "park")),
                         "run-1",
-                        new Skipping(new SkippedTime(), said::add)))
+                        new Skipping(time, said::add)))
                 .isInstanceOfSatisfying(OperatorException.class, e -> {
                     assertThat(e.failure().kind()).isEqualTo(FailureKind.WAITING_FOR_DECISION);
                     assertThat(e.failure().why())

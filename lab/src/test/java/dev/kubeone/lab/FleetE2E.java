@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Rolls a change out to two clusters of one host each. Simulated fleets cover everything that needs no real workload. */
+/** Rolls a change out to two clusters of one host each. */
 @OnLabHosts
 @Tag(Tier.RELEASE)
 class FleetE2E {

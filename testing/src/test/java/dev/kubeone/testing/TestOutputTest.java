@@ -52,7 +52,14 @@ class TestOutputTest {
 
     @Test
     void everythingIsShownOnRequest() {
-        assertThat(printed(false).lines()).startsWith("setup", "passing", "failing");
+        assertThat(printed(false).lines())
+                .containsExactly(
+                        "setup",
+                        "passing",
+                        "failing",
+                        "Output of " + Example.class.getName() + " theFailingOne():",
+                        "Caused by: java.lang.IllegalStateException: why",
+                        "");
     }
 
     private static String printed(boolean held) {

@@ -27,6 +27,8 @@ public final class TestLog implements TestExecutionListener {
         String skipped = "";
         int passed;
         int failed;
+        int errors;
+        int omitted;
     }
 
     @Override
@@ -41,9 +43,10 @@ public final class TestLog implements TestExecutionListener {
     public synchronized void executionSkipped(TestIdentifier test, String reason) {
         var owner = running.get(className(test));
         if (owner == null) {
-            append(new ClassResult(simpleName(test), 0, 0, reason, 0, 0));
+            append(new ClassResult(simpleName(test), 0, 0, reason, 0, 0, 0, 1));
         } else {
             owner.skipped = reason;
+owner.omitted++;
         }
     }
 
@@ -55,8 +58,11 @@ public final class TestLog implements TestExecutionListener {
         }
         if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
             owner.skipped = result.getThrowable().map(Throwable::getMessage).orElse("no reason given");
-        } else if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+            owner.omitted++;
+        } else if (result.getThrowable().filter(AssertionError.class::isInstance).isPresent()) {
             owner.failed++;
+        } else if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+            owner.errors++;
         } else if (test.isTest()) {
             owner.passed++;
         }
@@ -64,7 +70,7 @@ public final class TestLog implements TestExecutionListener {
             charge();
             running.remove(className(test));
             var wallMs = (System.nanoTime() - owner.beganNanos) / 1_000_000;
-            append(new ClassResult(simpleName(test), wallMs, owner.cpuMs, owner.skipped, owner.passed, owner.failed));
+            append(new ClassResult(simpleName(test), wallMs, owner.cpuMs, owner.skipped, owner.passed, owner.failed, owner.errors, owner.omitted));
         }
     }
 

@@ -27,17 +27,20 @@ public final class TestSummary {
         }
     }
 
+    /** The first line has Surefire's format, which CI servers parse. */
     static String of(List<ClassResult> results) {
         var failed = results.stream().mapToInt(ClassResult::failed).sum();
         var passed = results.stream().mapToInt(ClassResult::passed).sum();
+        var errors = results.stream().mapToInt(ClassResult::errors).sum();
+        var omitted = results.stream().mapToInt(ClassResult::omitted).sum();
         return """
 
-                Tests run: %d, Failures: %d
+                Tests run: %d, Failures: %d, Errors: %d, Skipped: %d
                 Slowest classes: %s
                 Skipped in whole or in part:
                 %stesting/target/tests.tsv lists every class. To run the skipped ones, run .ci/run as root on Debian.
 
-                """.formatted(passed + failed, failed, slowest(results), skipped(results));
+                """.formatted(passed + failed + errors + omitted, failed, errors, omitted, slowest(results), skipped(results));
     }
 
     private static String slowest(List<ClassResult> results) {

@@ -16,6 +16,8 @@ class EverydayChainE2E extends Chain {
                 new InstallReadmeManifest(),
                 new ConnectPods(),
                 new HangEtcdMember(),
+                new SlowDownApiServer(),
+                new RestartKubeletWithoutEtcd(),
                 new CutPowerOfVirtualIp(),
                 new PatchHosts());
     }

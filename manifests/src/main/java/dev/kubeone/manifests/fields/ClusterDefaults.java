@@ -83,7 +83,8 @@ public final class ClusterDefaults {
                 endpoint.port(),
                 endpoint.alternativeNames(),
                 endpoint.virtualIP(),
-                endpoint.shutdownDelaySeconds());
+                endpoint.shutdownDelaySeconds(),
+                endpoint.watchdog());
     }
 
     private static ClusterNetwork network(ClusterNetwork network, CloudProvider provider) {

@@ -113,6 +113,10 @@ public final class ClusterFields {
             .orDerived(
                     "20 on `aws` and `azure`; 15 on `digitalocean`, `gce`, `hetzner` and `openstack`; otherwise, or with `virtualIP`, 8")
             .like("15");
+    static final Field<Boolean> WATCHDOG = flag(
+                    "watchdog",
+                    "Run a service on each control plane that disconnects the clients of its API server if that server has failed.")
+            .or(true);
     static final Field<ApiEndpoint> API_ENDPOINT = Field.of(
             "apiEndpoint",
             Kinds.shape(
@@ -124,12 +128,15 @@ public final class ClusterFields {
                                     : ApiEndpoint.BUILT_IN_PORT,
                             v.get(ALTERNATIVE_NAMES),
                             v.get(VIRTUAL_IP),
-                            v.get(SHUTDOWN_DELAY)),
+                            v.get(SHUTDOWN_DELAY),
+                            // The default is not stored, so that the digests of existing manifests stay the same.
+                            v.get(WATCHDOG) ? null : Boolean.FALSE),
                     ENDPOINT_HOST,
                     ENDPOINT_PORT,
                     ALTERNATIVE_NAMES,
                     VIRTUAL_IP,
-                    SHUTDOWN_DELAY),
+                    SHUTDOWN_DELAY,
+                    WATCHDOG),
             "Endpoint that clients and nodes use to reach the API server.");
 
     static final Field<CloudProvider> CLOUD_PROVIDER = Field.of(

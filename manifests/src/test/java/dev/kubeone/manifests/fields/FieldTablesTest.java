@@ -25,6 +25,7 @@ class FieldTablesTest {
             "kind",
             "apiEndpoint.virtualIP",
             "apiEndpoint.shutdownDelaySeconds",
+            "apiEndpoint.watchdog",
             "packageSources.",
             "addons.addons[].dependsOn",
             "addons.deleteData",

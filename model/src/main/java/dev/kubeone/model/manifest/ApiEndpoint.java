@@ -9,13 +9,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param virtualIP the address of the built-in endpoint, or ""
  * @param shutdownDelaySeconds null for the provider's default
+ * @param watchdog whether the control planes run the API watchdog; null for true
  */
 public record ApiEndpoint(
         String host,
         int port,
         List<String> alternativeNames,
         String virtualIP,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer shutdownDelaySeconds) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer shutdownDelaySeconds,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean watchdog) {
     /** The port of the API server on every control plane. */
     public static final int API_SERVER_PORT = 6443;
 
@@ -25,6 +27,15 @@ public record ApiEndpoint(
     public ApiEndpoint {
         alternativeNames = alternativeNames == null ? List.of() : List.copyOf(alternativeNames);
         virtualIP = virtualIP == null ? "" : virtualIP;
+    }
+
+    public ApiEndpoint(
+            String host,
+            int port,
+            List<String> alternativeNames,
+            String virtualIP,
+            @Nullable Integer shutdownDelaySeconds) {
+        this(host, port, alternativeNames, virtualIP, shutdownDelaySeconds, null);
     }
 
     public ApiEndpoint(String host, int port, List<String> alternativeNames) {

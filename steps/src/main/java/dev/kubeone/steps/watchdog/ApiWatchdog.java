@@ -12,10 +12,7 @@ import java.util.stream.Stream;
 /** The service that moves clients away from a failed API server, whichever way they reach it. */
 public final class ApiWatchdog extends Feature {
     public ApiWatchdog() {
-        super(
-                "api-watchdog",
-                DriftKind.files,
-                "a service that disconnects the clients of a failed API server, if there are several control planes");
+        super("api-watchdog", DriftKind.files, "a service that disconnects the clients of a failed API server");
     }
 
     @Override

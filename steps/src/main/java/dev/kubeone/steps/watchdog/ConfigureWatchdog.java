@@ -40,7 +40,7 @@ public final class ConfigureWatchdog implements HostStep<ConfigureWatchdog.Input
 
     @Override
     public boolean wanted(ClusterView view, HostView host) {
-        return view.manifest().controlPlane().hosts().size() > 1;
+        return !Boolean.FALSE.equals(view.manifest().apiEndpoint().watchdog());
     }
 
     @Override

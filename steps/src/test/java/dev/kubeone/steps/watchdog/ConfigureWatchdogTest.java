@@ -2,7 +2,7 @@ package dev.kubeone.steps.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.model.manifest.ControlPlane;
+import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
@@ -33,9 +33,9 @@ class ConfigureWatchdogTest {
     }
 
     @Test
-    void aSingleControlPlaneHasNone() {
+    void theManifestCanTurnItOff() {
         var manifest = Example.manifest().toBuilder()
-                .controlPlane(ControlPlane.of(List.of(Example.manifest().leader())))
+                .apiEndpoint(new ApiEndpoint("192.0.2.10", 6443, List.of(), "", null, false))
                 .build();
         var bare = Example.wanted(manifest, Example.facts(manifest, UnaryOperator.identity()));
         var shrunk = Example.wanted(

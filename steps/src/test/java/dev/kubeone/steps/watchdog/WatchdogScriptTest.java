@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the watchdog against a timeline of API server states, with one character for each round of two seconds: R is ready, E
- * has lost etcd, H hangs, S shuts down, P starts, and - does not listen.
+ * has lost etcd, H hangs, L is ready after four seconds, S shuts down, P starts, and - does not listen.
  */
 class WatchdogScriptTest {
     private static final String STAND_INS = """
@@ -32,6 +33,7 @@ class WatchdogScriptTest {
                 S) printf '[+]etcd ok\\n[-]shutdown failed: reason withheld\\nreadyz check failed\\n' ;;
                 P) printf '[+]etcd ok\\n[-]informer-sync failed: reason withheld\\nreadyz check failed\\n' ;;
                 H) return 28 ;;
+                L) if (($5 < 4)); then return 28; fi; echo -n ok ;;
                 -) return 7 ;;
               esac
             }
@@ -48,11 +50,15 @@ class WatchdogScriptTest {
               echo '0 0 192.0.2.11:6443 192.0.2.14:4000'
             }
             pkill() { echo "$round kill" >>"$log"; }
+            pgrep() { [[ $2 != "$absent" ]]; }
             set -- https://dead https://other
             """;
 
     @TempDir
     private Path root;
+
+    private String absent = "nothing";
+    private String journal;
 
     @ParameterizedTest
     @ValueSource(strings = {"REEEEEEERR", "RHHHHHHHRR", "REEHHEEHRR"})
@@ -74,6 +80,8 @@ class WatchdogScriptTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "a planned restart,                  RSSSSSSS-------PPPPPPPR, RRRRRRRRRRRRRRRRRRRRRRR",
+        "a slow server,                      RLLLLLLLLLLLLLLLLLLLLLR, RRRRRRRRRRRRRRRRRRRRRRR",
+        "a failure beside a slow server,     REEEEEEEEEEE,            LLLLLLLLLLLL",
         "an election,                        REEERRRR,                REEERRRR",
         "a lost quorum,                      REEEEEEEEEEE,            REEEEEEEEEEE",
         "another server that recovers first, REEEEEEEEEEER,           REEEEEEEERRRR",
@@ -93,12 +101,35 @@ class WatchdogScriptTest {
         assertThat(actions("RS-HHHHHHHHHR", "R".repeat(13), "old")).isEmpty();
     }
 
+    @Test
+    void resetsBecomeRarerAndEachIsLogged() throws IOException {
+        var rounds = actions("E".repeat(200), "R".repeat(200), "new").stream()
+                .map(action -> Integer.parseInt(action.split(" ", 2)[0]))
+                .toList();
+
+        assertThat(rounds).startsWith(5, 6, 7).endsWith(23, 31, 47, 79, 143);
+        assertThat(journal.lines())
+                .hasSameSizeAs(rounds)
+                .allMatch(
+                        line -> line.startsWith("reset 1 connections: the API server has reported a failed etcd for "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etcd,9 kill", "kubelet,", "nothing,"})
+    void aKubeletThatHasNotStartedEtcdIsReleasedFromItsApiServer(String process, String action) throws IOException {
+        absent = process;
+
+        assertThat(actions("REEEEEEEEE---", "-".repeat(13), "new"))
+                .isEqualTo(Stream.ofNullable(action).toList());
+    }
+
     private List<String> actions(String own, String other, String kernel) throws IOException {
         var log = Files.createFile(root.resolve("actions"));
-        new ScratchHost(root)
-                .output("own=%s other=%s kernel=%s log='%s'\n".formatted(own, other, kernel, log)
+        var host = new ScratchHost(root).file("/etc/kubernetes/manifests/etcd.yaml", "");
+        journal =
+                host.output("own=%s other=%s kernel=%s absent=%s log='%s'\n".formatted(own, other, kernel, absent, log)
                         + STAND_INS
-                        + ScriptFiles.text("watchdog/api-watchdog.sh"));
+                        + host.relocated(ScriptFiles.text("watchdog/api-watchdog.sh")));
         return Files.readAllLines(log);
     }
 }

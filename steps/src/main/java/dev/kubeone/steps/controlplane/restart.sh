@@ -34,7 +34,7 @@ restart_components() {
   unit_does start kubelet
   for name in "$@"; do
     wait_until 180 "$name to be healthy" healthy "$name" ||
-      fail "$name is not healthy after its restart: $(last_error "$name")" "check its logs in /var/log/pods on the host, then retry"
+      fail "$name is not healthy after its restart: $(log_ending "$name")" "check its logs in /var/log/pods on the host, then retry"
     if [[ $name == kube-apiserver ]]; then stop_stale_leader; fi
   done
   trap - EXIT

@@ -119,10 +119,12 @@ public final class KubeletCheck extends HostCheck<KubeletCheck.Facts> {
     }
 
     private Stream<Fault> stoppedPods(HostFacts host) {
-        var next = "fix the error on the host; check its log under /var/log/pods and journalctl -u kubelet";
-        return of(host).stoppedPods().stream()
-                .map(pod ->
-                        Fault.of("stopped/" + pod.name(), new Problem(notRunning(pod.name(), pod.lastError()), next)));
+        return of(host).stoppedPods().stream().map(pod -> {
+            var next = pod.lastError().isEmpty()
+                    ? "its log does not end with an error; check journalctl -u kubelet on the host for why it is not started"
+                    : "fix the error on the host; check its log under /var/log/pods and journalctl -u kubelet";
+            return Fault.of("stopped/" + pod.name(), new Problem(notRunning(pod.name(), pod.lastError()), next));
+        });
     }
 
     private static String notRunning(String name, String lastError) {

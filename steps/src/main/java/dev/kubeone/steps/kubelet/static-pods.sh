@@ -44,15 +44,21 @@ clear_attempt() {
   return_user_files
 }
 
-# last_error <control plane component>: prints the last error in its newest log, if any
+# last_error <control plane component>: prints the error with which its newest log ends, if any. An error that ordinary lines follow
+# did not stop the process. A stack trace or a usage text may follow it, and the runtime's errors have no level at all.
 last_error() {
   local log said
   log=$(find /var/log/pods/kube-system_"$1"-*/"$1" -name '*.log' -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -1 | cut -d' ' -f2- || true)
   if [[ -z $log ]]; then return 0; fi
-  said=$(tail -n 100 "$log" | cut -d' ' -f4- | grep -E '^([EF][0-9]{4} |Error|panic|fatal|\{"level":"(fatal|panic))' | tail -1 || true)
-  # If the process could not start, the error comes from the runtime and has a different format.
-  if [[ -z $said ]]; then said=$(tail -n 100 "$log" | cut -d' ' -f4- | grep -vE '^([IW][0-9]{4} |\{"level":"info|$)' | tail -1 || true); fi
+  said=$(tail -n 100 "$log" | cut -d' ' -f4- | awk '
+    /^([EF][0-9][0-9][0-9][0-9] |Error|panic|fatal|\{"level":"(error|fatal|panic))/ {said = $0; leveled = 1; next}
+    /^([IW][0-9][0-9][0-9][0-9] |\{"level":")/ {said = ""; leveled = 1; next}
+    NF && !leveled {said = $0}
+    END {print said}' || true)
   said=${said#\{*\"msg\":}
   said=${said%%,\"stacktrace\"*}
   echo "${said:0:300}"
 }
+
+# log_ending <control plane component>: the same, as a clause that is never empty
+log_ending() { last_error "$1" | grep . || echo "its log does not end with an error"; }

@@ -71,4 +71,25 @@ class KubeletCheckTest {
         assertThat(host.messages())
                 .anyMatch(text -> text.startsWith("StaticPodsOnce: /etc/kubernetes/manifests/etcd.yaml.bak"));
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{\"level\":\"info\",\"msg\":\"ready\"};{\"level\":\"warn\",\"msg\":\"slow fdatasync\"}|",
+                "E0101 lease expired;I0101 serving|",
+                "I0101 starting;E0101 command failed|E0101 command failed",
+                "{\"level\":\"info\"};panic: bad page;goroutine 1 [running]:|panic: bad page",
+                "exec /usr/local/bin/etcd: exec format error|exec /usr/local/bin/etcd: exec format error"
+            })
+    void aLogIsQuotedOnlyIfItEndsWithAnError(String lines, String quoted) {
+        host.node()
+                .file("/etc/kubernetes/manifests/etcd.yaml", "  name: etcd\n")
+                .file(
+                        "/var/log/pods/kube-system_etcd-cp-1_1/etcd/0.log",
+                        lines.replaceAll("([^;]+);?", "2026-01-01T00:00:00Z stderr F $1\n"));
+
+        assertThat(host.observe(KUBELET).stoppedPods())
+                .containsExactly(new KubeletCheck.StoppedPod("etcd", quoted == null ? "" : quoted));
+    }
 }

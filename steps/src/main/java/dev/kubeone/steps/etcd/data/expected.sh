@@ -9,7 +9,7 @@ read_data_identity() { found_cluster=$(etcd_status cluster_id) && found_revision
 require_expected_data() {
   local why
   wait_until 300 "etcd to respond" read_data_identity ||
-    fail "etcd does not respond: $(last_error etcd)" "check that the other control planes were started and can reach port 2380, then retry"
+    fail "etcd does not respond: $(log_ending etcd)" "check that the other control planes were started and can reach port 2380, then retry"
   if [[ ${EXPECTED_CLUSTER_ID:-$found_cluster} != "$found_cluster" ]]; then
     printf -v why 'with cluster ID %x instead of %x' "$found_cluster" "${EXPECTED_CLUSTER_ID:-}"
   elif ((found_revision < ${EXPECTED_REVISION:-0})); then

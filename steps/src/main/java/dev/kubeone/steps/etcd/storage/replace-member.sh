@@ -18,7 +18,7 @@ replace_member() {
   if wait_until 150 "etcd with its new manifest" member_serves; then
     why=$(member_lost_data)
   else
-    why="it is not healthy: $(last_error etcd)"
+    why="it is not healthy: $(log_ending etcd)"
   fi
   if [[ -n $why ]]; then
     rm "$manifest"

@@ -74,7 +74,7 @@ mirrored() {
 # prepare_member: everything that can refuse the new etcd, before anything stops
 prepare_member() {
   wait_until 60 "etcd to be healthy" healthy etcd ||
-    fail "etcd on this host is not healthy: $(last_error etcd)" "run kubeone-client etcd status, fix the cause, then retry"
+    fail "etcd on this host is not healthy: $(log_ending etcd)" "run kubeone-client etcd status, fix the cause, then retry"
   if changes_version etcd; then make_room_for_copy; fi
   if [[ $(version_of etcd) == 3.5.* && $(manifests=$rendered version_of etcd) != 3.5.* ]]; then require_late_snapshot; fi
   before_member_restart "$rendered/etcd.yaml"

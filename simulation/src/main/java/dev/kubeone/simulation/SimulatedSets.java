@@ -57,7 +57,7 @@ record SimulatedSets(ClusterStore store) implements ObjectSets {
         withKept.put("", List.of());
         var selected = unwanted(withKept).and((set, key) -> !set.isEmpty() || deleteData.contains(id(key)));
         return new Comparison(
-                differences, List.copyOf(leftovers(selected, deleteData).values()), List.of());
+                differences, List.copyOf(leftovers(selected, deleteData).values()), List.of(), List.of());
     }
 
     private static BiPredicate<String, String> unwanted(Map<String, List<KubeObject>> sets) {

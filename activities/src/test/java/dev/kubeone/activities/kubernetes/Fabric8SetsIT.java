@@ -13,6 +13,7 @@ import dev.kubeone.catalog.objects.Manifests;
 import dev.kubeone.helm.HelmTemplates;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.components.WantedComponents;
+import dev.kubeone.model.facts.RefusedObject;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.plan.Difference;
@@ -109,6 +110,88 @@ class Fabric8SetsIT {
                         new ClusterObjects.DefaultClass("managed", true),
                         new ClusterObjects.DefaultClass("unmanaged", false))
                 .noneMatch(each -> each.name().equals("plain"));
+    }
+
+    private static final String RELEASED = """
+            {apiVersion: v1, kind: ConfigMap, metadata: {name: released, namespace: default}, data: {version: V}}
+            ---
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: released, namespace: default}
+            spec:
+              selector: {matchLabels: {version: V}}
+              template: {metadata: {labels: {version: V}}, spec: {containers: [{name: web, image: web}]}}
+            ---
+            apiVersion: batch/v1
+            kind: Job
+            metadata: {name: released, namespace: default}
+            spec: {template: {spec: {restartPolicy: Never, containers: [{name: seed, image: "seed:V"}]}}}
+            ---
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: released, namespace: default}
+            spec: {accessModes: [ReadWriteOnce], storageClassName: V, resources: {requests: {storage: 1Gi}}}
+            """;
+
+    private static List<RefusedObject> refused(String set, String objects) {
+        return sets.compare(Map.of(set, Manifests.parse(objects)), List.of(), Set.of())
+                .refused();
+    }
+
+    @Test
+    void changesToImmutableFieldsAreRefusedBeforeAnyObjectChanges() {
+        apply("released", Manifests.parse(RELEASED.replaceAll("\\bV\\b", "one")));
+        var next = RELEASED.replaceAll("\\bV\\b", "two");
+
+        assertThat(refused("released", next))
+                .allMatch(RefusedObject::immutable)
+                .satisfiesExactly(
+                        deployment -> assertThat(deployment.reason() + "; " + deployment.delete())
+                                .isEqualTo(
+                                        "spec.selector: field is immutable; kubectl -n default delete deployment.apps released"),
+                        job -> assertThat(job.reason() + "; " + job.delete())
+                                .isEqualTo(
+                                        "spec.template: field is immutable; kubectl -n default delete job.batch released"),
+                        claim -> assertThat(claim.delete()).as("it has data").isEmpty());
+        assertThat(client.configMaps()
+                        .inNamespace("default")
+                        .withName("released")
+                        .get()
+                        .getData())
+                .containsEntry("version", "one");
+
+        client.apps().deployments().inNamespace("default").withName("released").delete();
+        client.batch().v1().jobs().inNamespace("default").withName("released").delete();
+        assertThat(refused("released", next))
+                .extracting(RefusedObject::object)
+                .containsExactly("PersistentVolumeClaim default/released");
+    }
+
+    @Test
+    void invalidNewObjectsAreRefusedUnlessTheRunCreatesWhatTheyNeed() {
+        var strict = DEFINITION
+                .replace("pump", "valve")
+                .replace("Pump", "Valve")
+                .replace("x-kubernetes-preserve-unknown-fields: true", "properties: {FIELD: {type: string}}");
+        apply("valves", Manifests.parse(strict.replace("FIELD", "size")));
+        var valve =
+                "{apiVersion: example.com/v1, kind: Valve, metadata: {name: a, namespace: default}, color: red}\n---\n";
+        var later = """
+                {apiVersion: v1, kind: Namespace, metadata: {name: later}}
+                ---
+                {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: later}}
+                ---
+                {apiVersion: example.com/v1, kind: Unknown, metadata: {name: a, namespace: default}}
+                ---
+                {apiVersion: v1, kind: Service, metadata: {name: invalid, namespace: default}, spec: {ports: [{port: 99999}]}}
+                ---
+                """;
+
+        assertThat(refused("valves", valve + later + strict.replace("FIELD", "size")))
+                .noneMatch(RefusedObject::immutable)
+                .extracting(RefusedObject::object)
+                .containsExactly("Valve default/a", "Service default/invalid");
+        assertThat(refused("valves", valve + strict.replace("FIELD", "color"))).isEmpty();
     }
 
     @Test

@@ -5,12 +5,13 @@ import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Describes a step that applies Kubernetes objects: the number of objects and the fields that change. */
+/** Describes a step that applies Kubernetes objects: the objects and the fields that change. */
 final class ObjectsText {
-    /** The maximum number of deleted objects that are listed in full. */
+    /** The maximum number of objects that are named after each verb. */
     private static final int NAMED = 8;
 
     private ObjectsText() {}
@@ -20,42 +21,40 @@ final class ObjectsText {
         return !step.inputs().getOrDefault(ObjectSource.OBJECTS, "").isEmpty();
     }
 
-    /**
-     * Returns a one-line summary, such as "2 of 9 objects differ: …; and 3 more". Deleted objects are always listed.
-     */
+    /** Returns a one-line summary, such as "creates Job shop/seed; changes ConfigMap shop/web, Deployment shop/web". */
     static String reason(PlannedStep step) {
-        var differences = step.differences();
-        var leaving = differences.stream().filter(ObjectsText::leaves).toList();
-        var changes = differences.stream().filter(each -> !leaves(each)).toList();
-        var all = objects(step).size() + leaving.size();
-        // If a step has only one object, its field paths omit the object name.
-        var differing = Math.min(
-                all,
-                differences.stream()
-                        .filter(ObjectsText::isOfObject)
-                        .map(ObjectsText::object)
-                        .distinct()
-                        .count());
-        if (differing == 0) {
-            return step.reason() + "; " + Count.of(all, "object");
+        var ofObjects =
+                step.differences().stream().filter(ObjectsText::isOfObject).toList();
+        if (ofObjects.isEmpty()) {
+            return step.reason() + "; " + Count.of(objects(step).size(), "object");
         }
-        var parts = new ArrayList<String>();
-        if (!leaving.isEmpty()) {
-            parts.add("deletes "
-                    + HostNames.text(leaving.stream().map(Difference::path).toList(), ", ", NAMED, "objects"));
-        }
-        if (!changes.isEmpty()) {
-            parts.add(changes.get(0).sentence());
-        }
-        if (changes.size() > 1) {
-            parts.add("and " + (changes.size() - 1) + " more");
-        }
-        return differing + " of " + Count.of(all, "object") + (differing == 1 ? " differs: " : " differ: ")
-                + String.join("; ", parts);
+        var changes = ofObjects.stream()
+                .filter(each -> !leaves(each) && !arrives(each))
+                .toList();
+        return Stream.of(
+                        named("deletes ", ofObjects.stream().filter(ObjectsText::leaves)),
+                        named("creates ", ofObjects.stream().filter(ObjectsText::arrives)),
+                        changes.size() == 1
+                                ? Stream.of(changes.get(0).sentence())
+                                : named("changes ", changes.stream()),
+                        step.differences().stream()
+                                .filter(each -> each.path().isEmpty())
+                                .map(Difference::sentence))
+                .flatMap(parts -> parts)
+                .collect(Collectors.joining("; "));
+    }
+
+    private static Stream<String> named(String verb, Stream<Difference> differences) {
+        var names = differences.map(ObjectsText::object).distinct().toList();
+        return names.isEmpty() ? Stream.of() : Stream.of(verb + HostNames.text(names, ", ", NAMED, "objects"));
     }
 
     private static boolean leaves(Difference difference) {
         return difference.equals(Difference.unwanted(object(difference)));
+    }
+
+    private static boolean arrives(Difference difference) {
+        return difference.equals(Difference.missing(object(difference)));
     }
 
     /** Returns one line for each changed field and for each created or deleted object. */

@@ -1,5 +1,6 @@
 package dev.kubeone.model.facts;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.model.plan.Difference;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -32,6 +33,7 @@ import java.util.TreeMap;
  * @param adoptedImages the images of the workloads that KubeOne deployed; absent from older histories
  * @param lostValues by release, the keys of values that another tool deployed and the manifest lacks; absent from older
  *     histories
+ * @param refused the desired objects that cannot be applied; absent from older histories
  */
 @RecordBuilder
 public record ApiFacts(
@@ -53,7 +55,8 @@ public record ApiFacts(
         List<ProviderResource> providerResources,
         String endpoint,
         List<String> adoptedImages,
-        Map<String, List<String>> lostValues) {
+        Map<String, List<String>> lostValues,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RefusedObject> refused) {
     public static final ApiFacts NONE = new ApiFacts(
             false,
             "",
@@ -73,9 +76,11 @@ public record ApiFacts(
             List.of(),
             "",
             List.of(),
-            Map.of());
+            Map.of(),
+            List.of());
 
     public ApiFacts {
+        refused = refused == null ? List.of() : List.copyOf(refused);
         nodes = List.copyOf(nodes);
         etcdMembers = List.copyOf(etcdMembers);
         applied = Collections.unmodifiableMap(new TreeMap<>(applied));

@@ -77,9 +77,10 @@ public final class ApplyAddons implements ClusterStep<AppliedObjects.Inputs> {
         return set -> set.own() && dependsOnRelease(manifest, set.name()) == dependent;
     }
 
-    private static boolean dependsOnRelease(KubeOneCluster manifest, String name) {
-        return manifest.addons().addons().stream()
-                .anyMatch(
-                        addon -> addon.name().equals(name) && !addon.dependsOn().isEmpty());
+    static boolean dependsOnRelease(KubeOneCluster manifest, String name) {
+        return manifest.addons() != null
+                && manifest.addons().addons().stream()
+                        .anyMatch(addon ->
+                                addon.name().equals(name) && !addon.dependsOn().isEmpty());
     }
 }

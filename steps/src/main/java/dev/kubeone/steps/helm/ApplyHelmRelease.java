@@ -82,7 +82,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     }
 
     /** The positions of the manifest's releases that a run would install or upgrade. */
-    IntStream outdated(ClusterView view, IntPredicate among) {
+    public IntStream outdated(ClusterView view, IntPredicate among) {
         return IntStream.range(0, view.manifest().helmReleases().size())
                 .filter(among)
                 .filter(n -> needed(view, n).isPresent());

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.index;
 
 import dev.kubeone.steps.addons.AddonsExist;
+import dev.kubeone.steps.addons.ObjectsAccepted;
 import dev.kubeone.steps.addons.UserDataPruned;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.cloud.AwsNodeNames;
@@ -101,6 +102,7 @@ public final class Guards {
                         new NodeIdentity(),
                         new AwsNodeNames(),
                         new UnsupportedFields(),
+                        new ObjectsAccepted(),
                         new EtcdVoters());
             case JOIN -> Stream.of(new TakenOver(), new EarlierCluster());
         };

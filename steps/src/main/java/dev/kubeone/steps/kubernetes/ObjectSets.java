@@ -2,6 +2,7 @@ package dev.kubeone.steps.kubernetes;
 
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.facts.Leftover;
+import dev.kubeone.model.facts.RefusedObject;
 import dev.kubeone.model.plan.Difference;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,11 @@ public interface ObjectSets {
      * @param leftovers members that are no longer wanted, objects with user data in the releases to uninstall, and the other
      *     objects that {@code deleteData} applies to
      * @param helmOwned wanted objects that currently belong to a Helm release
+     * @param refused wanted objects that the API server refuses, unless another wanted object may change that
      */
-    record Comparison(Map<String, List<Difference>> differences, List<Leftover> leftovers, List<String> helmOwned) {}
+    record Comparison(
+            Map<String, List<Difference>> differences,
+            List<Leftover> leftovers,
+            List<String> helmOwned,
+            List<RefusedObject> refused) {}
 }

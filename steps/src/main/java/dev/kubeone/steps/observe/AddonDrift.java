@@ -96,6 +96,10 @@ public final class AddonDrift {
         return facts.withObjectDrift(drift).toBuilder()
                 .leftovers(comparison.leftovers())
                 .helmOwned(comparison.helmOwned())
+                .refused(comparison.refused().stream()
+                        .limit(most)
+                        .map(each -> each.withReason(redactor.redact(each.reason())))
+                        .toList())
                 .build();
     }
 

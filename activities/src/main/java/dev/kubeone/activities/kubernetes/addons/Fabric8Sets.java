@@ -10,6 +10,7 @@ import dev.kubeone.activities.kubernetes.objects.ObjectApply;
 import dev.kubeone.activities.kubernetes.objects.ObjectComparison;
 import dev.kubeone.activities.kubernetes.objects.SetMembers;
 import dev.kubeone.catalog.objects.KubeObject;
+import dev.kubeone.model.facts.RefusedObject;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.kubernetes.ObjectSets;
 import dev.kubeone.steps.kubernetes.Pruned;
@@ -135,8 +136,23 @@ public record Fabric8Sets(ApiCalls api) implements ObjectSets {
                     live.stream()
                             .filter(object -> !HelmOwnership.owner(object).isEmpty())
                             .map(Metadata::id)
-                            .toList());
+                            .toList(),
+                    refused(compared));
         });
+    }
+
+    private static List<RefusedObject> refused(Map<String, List<ObjectComparison>> compared) {
+        var changing = compared.values().stream()
+                .flatMap(List::stream)
+                .filter(each -> !each.found().isEmpty())
+                .map(ObjectComparison::wanted)
+                .toList();
+        return compared.entrySet().stream()
+                .flatMap(set -> set.getValue().stream()
+                        .flatMap(each -> each.refusal().stream())
+                        .filter(refusal -> changing.stream().noneMatch(refusal::mayDependOn))
+                        .map(refusal -> refusal.asFact(set.getKey())))
+                .toList();
     }
 
     private static Map<String, List<ObjectComparison>> compared(

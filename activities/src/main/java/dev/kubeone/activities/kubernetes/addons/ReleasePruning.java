@@ -1,6 +1,7 @@
 package dev.kubeone.activities.kubernetes.addons;
 
 import dev.kubeone.activities.kubernetes.addons.ReleaseObjects.Live;
+import dev.kubeone.activities.kubernetes.api.ApiCalls;
 import dev.kubeone.activities.kubernetes.api.ApiNames;
 import dev.kubeone.activities.kubernetes.objects.ApplySet;
 import dev.kubeone.activities.kubernetes.objects.Metadata;
@@ -183,7 +184,7 @@ final class ReleasePruning {
         try {
             client.resource(empty).fieldManager(manager).serverSideApply();
         } catch (KubernetesClientException e) {
-            if (e.getCode() != ObjectComparison.UNPROCESSABLE) {
+            if (e.getCode() != ApiCalls.UNPROCESSABLE) {
                 throw e;
             }
             LOG.warn(

@@ -31,6 +31,9 @@ public final class ApiCalls {
             "run kubeone-client apply to renew it; if it finds nothing to renew, compare certificate-authority-data in"
                     + " /etc/kubernetes/admin.conf with /etc/kubernetes/pki/ca.crt on the control plane";
 
+    /** The status code for an invalid object, and for a change to an immutable field. */
+    public static final int UNPROCESSABLE = 422;
+
     /** Guards against cycles in the chain of causes. */
     private static final int MOST_CAUSES = 20;
 
@@ -84,6 +87,9 @@ public final class ApiCalls {
     private static String next(KubernetesClientException e) {
         if (e.getStatus() == null) {
             return "check that the API servers are running; their logs are under /var/log/pods on the control planes";
+        }
+        if (e.getCode() == UNPROCESSABLE) {
+            return "the API server works, but refuses this object; correct it, cancel the run and start a new one";
         }
         return firstLine(e).contains("forbidden: User \"kubernetes-admin\"")
                 ? RIGHTS

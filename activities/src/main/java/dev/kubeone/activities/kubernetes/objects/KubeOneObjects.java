@@ -63,7 +63,7 @@ record KubeOneObjects(KubernetesClient client) {
         return live.getMetadata().getManagedFields().stream().anyMatch(KubeOneObjects::isKubectls);
     }
 
-    private static boolean isUntouched(HasMetadata live) {
+    static boolean isUntouched(HasMetadata live) {
         var entries = live.getMetadata().getManagedFields();
         return ApplySet.isKubeOnes(live)
                 && isAppliedWithKubectl(live)

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectComparison {
     private static final int LONGEST_VALUE = 80;
 
-    /** The status code for a change to an immutable field. */
-    public static final int UNPROCESSABLE = 422;
-
     /** Metadata that the server maintains and that is excluded from the comparison. */
     private static final List<String> BOOKKEEPING =
             List.of("managedFields", "resourceVersion", "generation", "creationTimestamp", "uid");
@@ -34,6 +31,7 @@ public final class ObjectComparison {
     private final ListedObjects listed;
     private final List<Difference> found = new ArrayList<>();
     private @Nullable HasMetadata live;
+    private @Nullable Refusal refusal;
 
     /** @param listed already listed objects; any other object is fetched from the server */
     public ObjectComparison(KubernetesClient client, HasMetadata wanted, ListedObjects listed) {
@@ -47,6 +45,15 @@ public final class ObjectComparison {
         return Optional.ofNullable(live);
     }
 
+    public HasMetadata wanted() {
+        return wanted;
+    }
+
+    /** Returns why the object cannot be applied, which is known after {@link #differences()}. */
+    public Optional<Refusal> refusal() {
+        return Optional.ofNullable(refusal);
+    }
+
     /** Returns the result of {@link #differences()}. */
     public List<Difference> found() {
         return List.copyOf(found);
@@ -57,6 +64,7 @@ public final class ObjectComparison {
         var is = there();
         if (is == null) {
             found.add(Difference.missing(title(wanted)));
+            tryToCreate();
             return found();
         }
         live = is;
@@ -73,21 +81,33 @@ public final class ObjectComparison {
         }
         var owners = new FieldOwners(is, tree);
         try {
-            var applied = client.resource(given)
-                    .dryRun()
-                    .fieldManager(ApiNames.MANAGER)
-                    .forceConflicts()
-                    .serverSideApply();
-            compare(owners, List.of(), tree, content(serialization, applied));
+            compare(owners, List.of(), tree, content(serialization, dryRun(given)));
         } catch (KubernetesClientException e) {
-            if (e.getCode() != UNPROCESSABLE) {
-                throw e;
-            }
-            found.add(Difference.because(title(wanted) + " cannot be updated: "
-                    + e.getStatus().getMessage().lines().findFirst().orElse("")
-                    + "; delete it so that it can be recreated"));
+            var refused = Refusal.of(client, wanted, true, e).orElseThrow(() -> e);
+            found.add(Difference.because(title(wanted) + " cannot be updated: " + refused.reason()));
+            // Until a run has taken over kubectl's fields, the dry run mixes them with the new ones.
+            refusal = refused.immutable() || !KubeOneObjects.isUntouched(is) ? refused : null;
         }
         return found();
+    }
+
+    /** Another failure is left to the step, which creates namespaces first and waits for webhooks. */
+    private void tryToCreate() {
+        try {
+            if (Fabric8Objects.isServed(client, wanted)) {
+                dryRun(wanted);
+            }
+        } catch (KubernetesClientException e) {
+            refusal = Refusal.of(client, wanted, false, e).orElse(null);
+        }
+    }
+
+    private HasMetadata dryRun(HasMetadata object) {
+        return client.resource(object)
+                .dryRun()
+                .fieldManager(ApiNames.MANAGER)
+                .forceConflicts()
+                .serverSideApply();
     }
 
     private @Nullable HasMetadata there() {

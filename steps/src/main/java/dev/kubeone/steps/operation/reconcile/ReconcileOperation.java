@@ -2,6 +2,7 @@ package dev.kubeone.steps.operation.reconcile;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.addons.ObjectsAccepted;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdCheck;
@@ -41,6 +42,9 @@ public final class ReconcileOperation implements Operation {
                 new NewerComponents(view.fixes(DriftKind.addons) || view.fixes(DriftKind.containerd))));
         if (view.fixes(DriftKind.containerd)) {
             guards.add(new OtherContainerRuntimes());
+        }
+        if (view.fixes(DriftKind.addons)) {
+            guards.add(new ObjectsAccepted());
         }
         if (view.fixes(DriftKind.packages)) {
             guards.add(PackagesCheck.PACKAGES.packagedKubernetes());

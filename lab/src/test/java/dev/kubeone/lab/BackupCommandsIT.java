@@ -78,7 +78,10 @@ class BackupCommandsIT {
         Files.write(folder.resolve("short.age"), Arrays.copyOf(archive, archive.length - 100));
 
         assertFails(site.client("backup", "import", "short.age"), 21, "is truncated");
-        assertFails(site.client("backup", "inspect", "kubeone.yaml"), 21, "is not encrypted with age");
+        assertFails(
+                site.client("backup", "inspect", "kubeone.yaml"),
+                21,
+                "is neither a backup archive nor an etcd snapshot");
         assertFails(site.client("backup", "inspect", "saved.age", "--key", "kubeone.yaml"), 15, "no valid line");
         assertFails(site.client("backup", "verify", "missing"), 2, "there is no backup named missing");
         assertFails(site.client("backup", "delete", "latest"), 2, "--auto-approve");

@@ -73,6 +73,7 @@ public final class BackupActivitiesImpl implements BackupActivities {
             }
             case DOWNLOAD -> transfers().download(toDownload(request), recipients(request));
             case IMPORT -> located(transfers().receive(request, recipients(request), key));
+            case IMPORT_SNAPSHOT -> located(transfers().receiveSnapshot(request, key));
             case SNAPSHOT ->
                 transfers()
                         .snapshot(

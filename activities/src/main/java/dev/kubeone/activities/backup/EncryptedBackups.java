@@ -160,6 +160,11 @@ public final class EncryptedBackups implements BackupStore {
         return recorded(backup.toBuilder().scheduled(false).build());
     }
 
+    /** See {@link BareSnapshots#receive}. */
+    public Backup receiveSnapshot(String cluster, String sha256, SnapshotStore.Content content) {
+        return bare.receive(cluster, sha256, content);
+    }
+
     /** Streams the encrypted archive as it is. This works even if the worker cannot decrypt it. */
     public void send(Backup backup, OutputStream sink) {
         read(backup.cluster(), backup.name(), file -> file.transferTo(sink));

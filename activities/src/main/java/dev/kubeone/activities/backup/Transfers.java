@@ -9,6 +9,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.sealing.SealingException;
 import dev.kubeone.sealing.WorkerKey;
+import dev.kubeone.sealing.age.AgeInput;
 import dev.kubeone.sealing.age.AgeOutput;
 import dev.kubeone.steps.backup.MemberSnapshots;
 import dev.kubeone.steps.etcd.EtcdMember;
@@ -61,6 +62,14 @@ record Transfers(EncryptedBackups store, Mailbox mailbox) {
             store.setRecipients(backup.cluster(), recipients);
         }
         return backup;
+    }
+
+    Backup receiveSnapshot(BackupRequest request, WorkerKey key) {
+        var fileKey = fileKey(request, key);
+        return store.receiveSnapshot(
+                request.cluster(),
+                request.name(),
+                sink -> new AgeInput(new Receiver(mailbox), fileKey).transferTo(sink));
     }
 
     private static byte[] fileKey(BackupRequest request, WorkerKey key) {

@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -55,9 +56,9 @@ public final class StoredSnapshots implements SnapshotStore {
      * then execute two attempts of the same step. Each attempt would delete the other's partial output as a leftover.
      */
     @Override
-    public void keep(Snapshot snapshot, Content content) {
-        var what = "store the snapshot " + place(snapshot.cluster(), snapshot.name());
-        var lock = locks.computeIfAbsent(snapshot.cluster(), cluster -> new ReentrantLock(true));
+    public Snapshot keep(String cluster, String name, Described content) {
+        var what = "store the snapshot " + place(cluster, name);
+        var lock = locks.computeIfAbsent(cluster, any -> new ReentrantLock(true));
         try {
             lock.lockInterruptibly();
         } catch (InterruptedException e) {
@@ -70,11 +71,14 @@ public final class StoredSnapshots implements SnapshotStore {
                     "retry");
         }
         try {
-            store.using(what, () -> {
-                removeIncomplete(directory(snapshot.cluster()));
+            return store.using(what, () -> {
+                removeIncomplete(directory(cluster));
+                var written = new ArrayList<Snapshot>();
                 // The first check prevents a damaged transfer from replacing a snapshot of the same name.
-                store.write(path(snapshot, CONTENT), sink -> copyVerified(snapshot, content, sink));
-                copyVerified(snapshot, sink -> copy(snapshot, sink), OutputStream.nullOutputStream());
+                store.write(
+                        directory(cluster) + safe(name) + CONTENT, sink -> written.add(copyVerified(content, sink)));
+                var snapshot = written.get(written.size() - 1);
+                copyVerified(sink -> copy(snapshot, sink), OutputStream.nullOutputStream());
                 store.write(path(snapshot, RECORD), sink -> sink.write(JSON.writeValueAsBytes(snapshot)));
                 return snapshot;
             });
@@ -90,7 +94,9 @@ public final class StoredSnapshots implements SnapshotStore {
                 .stream()
                 .filter(name -> name.endsWith(RECORD))
                 .map(name -> record(directory(cluster) + name))
-                .sorted(Comparator.comparing(Snapshot::name).reversed())
+                .sorted(Comparator.comparingLong(Snapshot::takenAtMs)
+                        .thenComparing(Snapshot::name)
+                        .reversed())
                 .toList();
     }
 
@@ -115,13 +121,14 @@ public final class StoredSnapshots implements SnapshotStore {
                 () -> JSON.readValue(store.read(path, InputStream::readAllBytes), Snapshot.class));
     }
 
-    private long copy(Snapshot snapshot, OutputStream sink) throws IOException {
-        return store.read(path(snapshot, CONTENT), file -> file.transferTo(sink));
+    private Snapshot copy(Snapshot snapshot, OutputStream sink) throws IOException {
+        store.read(path(snapshot, CONTENT), file -> file.transferTo(sink));
+        return snapshot;
     }
 
-    private void copyVerified(Snapshot snapshot, Content content, OutputStream sink) throws IOException {
+    private Snapshot copyVerified(Described content, OutputStream sink) throws IOException {
         var digest = Sha256.create();
-        content.writeTo(new DigestOutputStream(sink, digest));
+        var snapshot = content.writeTo(new DigestOutputStream(sink, digest));
         var found = HexFormat.of().formatHex(digest.digest());
         if (!found.equals(snapshot.sha256())) {
             throw new OperatorException(
@@ -131,6 +138,7 @@ public final class StoredSnapshots implements SnapshotStore {
                     "its digest is " + found + ", expected " + snapshot.sha256() + " from " + snapshot.member(),
                     "check the disk and the network between the worker and the host, then retry");
         }
+        return snapshot;
     }
 
     /** Removes what dead workers left behind: content without a record, and incomplete writes. */

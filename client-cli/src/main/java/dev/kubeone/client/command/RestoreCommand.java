@@ -1,6 +1,7 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.backup.BackupImport;
+import dev.kubeone.client.backup.SnapshotFile;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
@@ -10,6 +11,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,6 +29,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  kubeone-client restore latest -m kubeone.yaml",
+            "  kubeone-client restore --file snapshot.db -m kubeone.yaml",
             "  kubeone-client restore --file prod.tar.age --key backup.key -m new-hosts.yaml"
         })
 final class RestoreCommand extends OneOffCommand {
@@ -38,11 +41,14 @@ final class RestoreCommand extends OneOffCommand {
             names = "--file",
             defaultValue = "",
             paramLabel = "ARCHIVE",
-            description = "Archive to restore instead of BACKUP. It is copied into the worker's store first.")
+            description =
+                    "Archive, or file from etcdctl snapshot save, to restore instead of BACKUP. It is copied into the worker's store first.")
     private String file;
 
     @Mixin
     private BackupKeyOption key;
+
+    private Optional<SnapshotFile> snapshot = Optional.empty();
 
     RestoreCommand() {
         super(RunKind.RESTORE);
@@ -64,6 +70,9 @@ final class RestoreCommand extends OneOffCommand {
     ManifestFile load(ManifestOption option, ConsoleContext console) {
         var loaded = super.load(option, console);
         if (!file.isEmpty()) {
+            snapshot = SnapshotFile.verified(console.directory().resolve(file));
+        }
+        if (!file.isEmpty() && snapshot.isEmpty()) {
             var archived = key.archive(file, console).backup();
             if (!archived.cluster().equals(loaded.manifest().name())) {
                 throw new OperatorException(
@@ -82,7 +91,10 @@ final class RestoreCommand extends OneOffCommand {
     int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
         if (!file.isEmpty()) {
             root().console().err().println("Importing " + file);
-            new BackupImport(server, root().console()).run(key.archive(file, root().console()));
+            var imports = new BackupImport(server, root().console());
+            snapshot.ifPresentOrElse(
+                    found -> imports.run(sealed.manifest().name(), found),
+                    () -> imports.run(key.archive(file, root().console())));
         }
         return super.carryOut(dialogue, screen, sealed, server);
     }
@@ -91,7 +103,9 @@ final class RestoreCommand extends OneOffCommand {
     RunOptions options() {
         var name = file.isEmpty()
                 ? backup
-                : key.archive(file, root().console()).backup().name();
+                : snapshot.map(SnapshotFile::name)
+                        .orElseGet(() ->
+                                key.archive(file, root().console()).backup().name());
         return RunOptions.of(new RunKind.RestoreOptions(name, now()));
     }
 }

@@ -1,9 +1,6 @@
 package dev.kubeone.client.backup;
 
 import dev.kubeone.model.backup.Backup;
-import dev.kubeone.model.failure.Failure;
-import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.age.AgeException;
 import dev.kubeone.sealing.age.AgeHeader;
@@ -60,20 +57,14 @@ public record ArchiveFile(Path path, BackupKeyFile key) {
     }
 
     private <T> T read(Reader<T> reader) {
+        FileKind.requireArchive(path);
         try (var file = new BufferedInputStream(Files.newInputStream(path))) {
             return reader.read(file);
         } catch (AgeException e) {
             throw OpenArchive.explained(
                     e, path.toString(), "set --key to the key of this backup; " + key.path() + " was tried");
         } catch (IOException e) {
-            throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "read the backup",
-                            path.toString(),
-                            FileFault.why(e),
-                            "specify a readable archive file"),
-                    e);
+            throw FileKind.unreadable(path, e);
         }
     }
 

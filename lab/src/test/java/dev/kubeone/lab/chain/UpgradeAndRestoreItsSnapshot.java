@@ -18,7 +18,9 @@ final class UpgradeAndRestoreItsSnapshot extends Scenario {
         data().diverge();
         availability.expectOutage();
         invariants.announceRestoreOf(invariants.backups().get(0));
-        assertThat(succeed("restore", "-y", "latest")).contains("may grant access: secrets/default/before");
+        assertThat(succeed("restore", "-y", "latest"))
+                .contains(
+                        "may grant access: secrets/default/before", "the cluster stays at Kubernetes " + Chain.NEWEST);
 
         data().assertRestored();
         assertThat(kubectl("-n kube-system get daemonset kube-proxy -o wide")).contains("kube-proxy:v" + Chain.NEWEST);

@@ -67,6 +67,11 @@ public record Backup(
         recipients = recipients == null ? List.of() : List.copyOf(recipients);
     }
 
+    /** Returns the name of a snapshot that another tool has taken. */
+    public static String nameOfImported(String sha256) {
+        return "imported-%.12s".formatted(sha256);
+    }
+
     /** Whether restoring this backup undoes a restore. */
     public boolean precedesRestore() {
         return origin.endsWith(BEFORE_RESTORE);

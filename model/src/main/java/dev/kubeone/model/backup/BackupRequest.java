@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param manifest null unless the action connects to hosts
  * @param recipients age public keys: the operators' for SET_RECIPIENTS and IMPORT, or a temporary one that protects a
  *     bare snapshot in transit
- * @param sealedFileKey for IMPORT, the key of that one archive, sealed for the worker
+ * @param sealedFileKey for IMPORT and IMPORT_SNAPSHOT, the key of that one file, sealed for the worker
  * @param unencrypted for DOWNLOAD, whether the user has named a bare snapshot, which the client saves unencrypted
  */
 public record BackupRequest(
@@ -35,7 +35,9 @@ public record BackupRequest(
         DELETE("delete the backup", false),
         DOWNLOAD("download the backup", true),
         IMPORT("import the backup", true),
-        SNAPSHOT("save an etcd snapshot", true);
+        SNAPSHOT("save an etcd snapshot", true),
+        /** The name is the SHA-256 digest of a file that etcdctl has saved. */
+        IMPORT_SNAPSHOT("import the etcd snapshot", true);
 
         private final String what;
         private final boolean transfer;

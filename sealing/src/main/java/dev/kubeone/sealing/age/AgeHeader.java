@@ -34,7 +34,7 @@ public final class AgeHeader {
         this.mac = mac;
     }
 
-    static byte[] newFileKey() {
+    public static byte[] newFileKey() {
         return Random.randBytes(FILE_KEY);
     }
 

@@ -19,12 +19,21 @@ public final class AgeOutput extends OutputStream {
 
     /** Writes the header. */
     public AgeOutput(OutputStream file, List<String> recipients) throws IOException {
-        var fileKey = AgeHeader.newFileKey();
+        this(file, writeHeader(file, recipients));
+    }
+
+    /** Writes only the payload, for a reader that gets the file key in another way. */
+    public AgeOutput(OutputStream file, byte[] fileKey) throws IOException {
         var salt = Random.randBytes(SALT);
         this.file = file;
         this.key = Primitives.derive(fileKey, salt, "payload");
-        AgeHeader.of(fileKey, recipients).write(file);
         file.write(salt);
+    }
+
+    private static byte[] writeHeader(OutputStream file, List<String> recipients) throws IOException {
+        var fileKey = AgeHeader.newFileKey();
+        AgeHeader.of(fileKey, recipients).write(file);
+        return fileKey;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.kubeone.steps.restore;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.steps.backup.BackupSource;
 import dev.kubeone.steps.etcd.EtcdCheck;
@@ -49,6 +51,7 @@ public final class RestoreLoss implements Guard {
             }
             return warnings;
         }
+        keptVersion(view, backup).ifPresent(warnings::add);
         if (point.members().stream().noneMatch(MemberData::responds)) {
             warnings.add(
                     "no etcd member responds, so the current state is not backed up; its data directories are kept");
@@ -76,6 +79,21 @@ public final class RestoreLoss implements Guard {
             }
         }
         return warnings;
+    }
+
+    private static Optional<String> keptVersion(ClusterView view, Backup backup) {
+        var old = backup.kubernetesVersion();
+        var wayBack = KubernetesReleases.bundled().isUpgradeOnly(old)
+                ? old + " cannot be installed again"
+                : "to return to " + old
+                        + ", run kubeone-client start-reset --remove-binaries, set versions.kubernetes to " + old
+                        + " and restore " + (backup.full() ? "this backup" : "a full backup of that version");
+        return RestorePoint.inPlace(view).stream()
+                .map(host -> host.facts().components().version("kube-apiserver"))
+                .filter(running -> !running.isEmpty() && !old.isEmpty() && !running.equals(old))
+                .findFirst()
+                .map(running -> "the cluster stays at Kubernetes " + running
+                        + ", because a restore in place replaces only its data; " + wayBack);
     }
 
     /** The objects that were written since the backup. This changes constantly in a running cluster. */

@@ -60,6 +60,13 @@ public final class BareSnapshots implements BackupStore {
         throw new IllegalStateException("a store without a key cannot keep " + contents);
     }
 
+    /** Stores a snapshot that another tool has taken. Its metadata is read from its content. Storing it again is harmless. */
+    public Backup receive(String cluster, String sha256, SnapshotStore.Content content) {
+        var name = Backup.nameOfImported(sha256);
+        return backup(store.keep(
+                cluster, name, sink -> ForeignSnapshot.copy(content, sink).as(cluster, name, sha256)));
+    }
+
     @Override
     public List<String> recipients(String cluster) {
         return List.of();

@@ -2,6 +2,7 @@ package dev.kubeone.steps.snapshots;
 
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,7 +17,10 @@ public final class CurrentObjects {
     private static final int REVISION = 17;
 
     /** @param summary empty for a deletion */
-    private record Revision<T>(String key, Optional<T> summary) {}
+    private record Revision<T>(long number, String key, Optional<T> summary) {}
+
+    /** @param revision of the last change to an object that has a summary, or of the last deletion */
+    record Found<T>(SortedMap<String, T> objects, long revision) {}
 
     private CurrentObjects() {}
 
@@ -27,13 +31,20 @@ public final class CurrentObjects {
      */
     public static <T> Optional<SortedMap<String, T>> read(
             Consumer<OutputStream> database, BiFunction<String, StoredObject, Optional<T>> summary) {
+        return withRevision(database, summary).map(Found::objects);
+    }
+
+    static <T> Optional<Found<T>> withRevision(
+            Consumer<OutputStream> database, BiFunction<String, StoredObject, Optional<T>> summary) {
         var bucket = new BoltBucket<Revision<T>>("key", (revision, keyValue) -> revision(revision, keyValue, summary));
         database.accept(bucket);
         return bucket.entries().map(oldestFirst -> {
             var latest = new TreeMap<String, T>();
             oldestFirst.forEach(each -> each.summary()
                     .ifPresentOrElse(value -> latest.put(each.key(), value), () -> latest.remove(each.key())));
-            return latest;
+            return new Found<>(
+                    latest,
+                    oldestFirst.stream().mapToLong(Revision::number).max().orElse(0));
         });
     }
 
@@ -48,9 +59,10 @@ public final class CurrentObjects {
             return Optional.empty();
         }
         var key = path.substring(REGISTRY.length());
+        var number = revision.duplicate().order(ByteOrder.BIG_ENDIAN).getLong(0);
         return revision.limit() > REVISION
-                ? Optional.of(new Revision<>(key, Optional.empty()))
+                ? Optional.of(new Revision<>(number, key, Optional.empty()))
                 : summary.apply(key, new StoredObject(message.field(5).bytes()))
-                        .map(value -> new Revision<>(key, Optional.of(value)));
+                        .map(value -> new Revision<>(number, key, Optional.of(value)));
     }
 }

@@ -18,7 +18,15 @@ public interface SnapshotStore {
      * Writes a snapshot and verifies it by reading it back. The snapshot is listed only after this method returns.
      * Partial data from a failed call is removed or overwritten later.
      */
-    void keep(Snapshot snapshot, Content content);
+    default void keep(Snapshot snapshot, Content content) {
+        keep(snapshot.cluster(), snapshot.name(), sink -> {
+            content.writeTo(sink);
+            return snapshot;
+        });
+    }
+
+    /** The same for a snapshot whose metadata is known only after its content has been read. */
+    Snapshot keep(String cluster, String name, Described content);
 
     /** The verified snapshots of a cluster, newest first. */
     List<Snapshot> list(String cluster);
@@ -27,6 +35,12 @@ public interface SnapshotStore {
     void read(Snapshot snapshot, OutputStream sink);
 
     void delete(Snapshot snapshot);
+
+    /** Writes a snapshot's content, and then returns its metadata. */
+    @FunctionalInterface
+    interface Described {
+        Snapshot writeTo(OutputStream sink) throws IOException;
+    }
 
     /** The source of a snapshot's content. */
     @FunctionalInterface

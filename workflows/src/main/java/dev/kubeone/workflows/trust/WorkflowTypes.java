@@ -267,7 +267,7 @@ public final class WorkflowTypes {
         return switch (request.action()) {
             case LIST -> Role.VIEW;
             case CREATE, VERIFY -> Role.OPERATE;
-            case SET_RECIPIENTS, DELETE, DOWNLOAD, IMPORT, SNAPSHOT -> Role.ADMIN;
+            case SET_RECIPIENTS, DELETE, DOWNLOAD, IMPORT, SNAPSHOT, IMPORT_SNAPSHOT -> Role.ADMIN;
         };
     }
 

@@ -204,6 +204,17 @@ class RestorePlanTest {
     }
 
     @Test
+    void saysThatTheVersionStaysAndHowToGetTheOldOne() {
+        var older = BACKUP.toBuilder().kubernetesVersion("1.33.1").build();
+
+        assertThat(inPlace(point(older, 900)).warnings())
+                .anyMatch(text -> text.matches(
+                        "the cluster stays at Kubernetes 1.34.4.*start-reset.*to 1.33.1 and restore this backup"));
+        assertThat(inPlace(point(BACKUP, 900)).warnings()).noneMatch(text -> text.contains("stays at"));
+        assertThat(onNewHosts(older).warnings()).noneMatch(text -> text.contains("stays at"));
+    }
+
+    @Test
     void updatesKubeadmsObjectsAfterABackupFromBeforeAnUpgrade() {
         var plan = inPlace(point(BACKUP.toBuilder().kubernetesVersion("1.33.1").build(), 900));
 

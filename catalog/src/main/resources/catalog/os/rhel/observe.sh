@@ -15,6 +15,8 @@ package_facts() {
   retired_sources '^(baseurl|mirrorlist|metalink)' 'yum[.]kubernetes[.]io|packages[.]cloud[.]google[.]com/yum/repos/kubernetes-' /etc/yum.repos.d/*.repo
   if rpm -q containerd.io >/dev/null 2>&1; then return; fi
   for package in docker moby-engine podman-docker podman buildah containerd runc; do
+    # These need a runtime, which is crun unless runc is installed.
+    if [[ $package == @(podman|buildah) ]] && ! rpm -q runc >/dev/null 2>&1; then continue; fi
     if rpm -q "$package" >/dev/null 2>&1; then going+=("$package"); fi
   done
   # Dependent packages are removed too. Skip the "no package requires…" message that rpm prints.

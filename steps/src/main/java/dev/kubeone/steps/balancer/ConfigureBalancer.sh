@@ -46,7 +46,9 @@ if systemctl is-active --quiet "$haproxy_unit" && differs "$units/$haproxy_unit.
   systemctl stop "$haproxy_unit"
 fi
 
-candidate=$(mktemp)
+# SELinux does not let haproxy open a file in /tmp.
+install -d -m 755 "$endpoint_files"
+candidate=$endpoint_files/haproxy.cfg.candidate
 trap 'rm -f "$candidate"' EXIT
 printf '%s' "$HAPROXY_CONFIG" >"$candidate"
 said=$(haproxy -c -f "$candidate" 2>&1) ||

@@ -43,6 +43,12 @@ public final class ContainerdVersion {
                                 && !satisfies(host.facts().software().containerd(), line));
     }
 
+    /** Whether the host's containerd is replaced by one of another line. */
+    static boolean changesLine(ClusterView view, HostView host) {
+        var running = line(host.facts().software().containerd());
+        return running.isPresent() && !running.equals(line(wanted(view, host)));
+    }
+
     /** Returns the line that new clusters get. */
     public static String ofNewClusters() {
         return KubernetesReleases.bundled().programs().containerd();

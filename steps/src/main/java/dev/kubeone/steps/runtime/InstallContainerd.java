@@ -23,11 +23,13 @@ import java.util.Optional;
 
 /** Installs and configures containerd, including its registries. */
 public final class InstallContainerd implements HostStep<InstallContainerd.Inputs>, ScriptStep {
+
     /**
      * @param registries the registry names
      * @param registry the configuration of each registry, in the same order
      * @param registryAuth references to their credentials
      * @param unpackaged the files to move aside, if the node runs another containerd or runc
+     * @param replacesRuntime present if a node's containerd changes its line or its origin
      */
     public record Inputs(
             String family,
@@ -36,7 +38,8 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
             List<String> registries,
             InputFamily registry,
             InputFamily registryAuth,
-            Optional<List<String>> unpackaged) {}
+            Optional<List<String>> unpackaged,
+            Optional<Boolean> replacesRuntime) {}
 
     @Override
     public String title() {
@@ -64,7 +67,8 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
                                 InputFamily.numbered(
                                         List.copyOf(config.registries().values())),
                                 new InputFamily(RegistryCredentials.references(config.credentials())),
-                                Optional.of(unpackaged).filter(paths -> !paths.isEmpty())))
+                                Optional.of(unpackaged).filter(paths -> !paths.isEmpty()),
+                                Optional.of(true).filter(any -> replacesRuntime(view, host))))
                         .mayInterrupt(host.facts().cluster().kubeletConf())
                         .planned();
     }
@@ -76,13 +80,21 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
                 : Optional.of("its container runtime will be replaced");
     }
 
+    private boolean replacesRuntime(ClusterView view, HostView host) {
+        return host.member()
+                && (ContainerdVersion.changesLine(view, host)
+                        || drainReason(view, host).isPresent());
+    }
+
     private static List<String> unpackaged(ClusterView view, HostView host) {
         return PackagesCheck.replaces(view.manifest()) ? PACKAGES.of(host).unpackagedRuntime() : List.of();
     }
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass(), variant).with("runtime/version.sh", "scripts/aside.sh");
+        return Script.file("runtime/open-files.sh")
+                .then(Script.of(getClass(), variant))
+                .with("runtime/version.sh", "scripts/aside.sh", "kubelet/record.sh");
     }
 
     @Override

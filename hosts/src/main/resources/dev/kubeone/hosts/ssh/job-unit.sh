@@ -52,6 +52,8 @@ flush() {
 
 run() {
   local code=0 pipe
+  # A restart of the unit has ended this attempt and removed its secrets. The client starts the next one.
+  if [[ -s $job/exit-code ]]; then return; fi
   # The redactor keeps file descriptor 5 open until it exits, so reading the other end waits for it.
   coproc REDACTOR {
     exec 5>&1

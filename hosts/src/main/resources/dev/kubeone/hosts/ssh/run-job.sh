@@ -100,8 +100,8 @@ wait_until_unit_is_gone() {
 
 start() {
   if ((attempt > 0)); then
-    archive
     wait_until_unit_is_gone
+    archive
   fi
   attempt=$((attempt + 1))
   mkdir -p "$job"

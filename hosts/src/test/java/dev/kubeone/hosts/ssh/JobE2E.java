@@ -172,6 +172,22 @@ class JobE2E {
     }
 
     @Test
+    void aJobWhoseUnitIsRestartedRunsAgainOnlyWithItsSecrets() throws Exception {
+        var script =
+                "echo \"length ${#TOKEN}\" | tee -a /run/restarted; [[ $(wc -l </run/restarted) != 1 ]] || sleep 60";
+        var job = job("restarted", script, Map.of("TOKEN", new Secret("password")));
+        var running = CompletableFuture.supplyAsync(() -> run(job));
+        waitForOutput("length 8");
+
+        LabHost.look("systemctl restart kubeone-restarted.service");
+
+        assertThat(running.get(30, TimeUnit.SECONDS).succeeded()).isFalse();
+        assertThat(run(job).succeeded()).isTrue();
+        assertThat(LabHost.look("cat /run/restarted").lines()).containsExactly("length 8", "length 8");
+        assertThat(journal("restarted")).containsExactly("start 1 -", "end 1 143", "start 2 -", "end 2 0");
+    }
+
+    @Test
     void continuesAfterConnectionLoss() throws Exception {
         var job = job("cut", "for i in {1..8}; do echo line $i; sleep 0.5; done", Map.of());
         var running = CompletableFuture.supplyAsync(() -> run(job));

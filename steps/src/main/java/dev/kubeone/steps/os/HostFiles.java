@@ -23,6 +23,8 @@ public final class HostFiles {
     /** The name sorts after other files, whose {@code unmanaged-devices=} would replace the list. */
     public static final String NETWORK_MANAGER = "/etc/NetworkManager/conf.d/zzz-kubeone.conf";
 
+    public static final String NEEDRESTART = "/etc/needrestart/conf.d/kubeone.conf";
+
     /** The journal that jobs write on every host. A reset removes it last. */
     public static final String LEDGER = "/var/lib/kubeone/journal";
 
@@ -109,6 +111,13 @@ public final class HostFiles {
         return OsCheck.OS.of(host).networkManager()
                 ? HEADER + "[keyfile]\nunmanaged-devices+="
                         + interfaces.map(name -> "interface-name:" + name).collect(Collectors.joining(",")) + "\n"
+                : "";
+    }
+
+    /** Keeps automatic updates from restarting jobs and the endpoint. Returns "" for a host without needrestart. */
+    public static String needrestart(HostView host) {
+        return OsCheck.OS.of(host).needrestart()
+                ? HEADER + "$nrconf{override_rc}{qr(^(kubeone-|api-endpoint-))} = 0;\n"
                 : "";
     }
 

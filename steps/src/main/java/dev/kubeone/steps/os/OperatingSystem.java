@@ -31,6 +31,7 @@ public final class OperatingSystem extends Feature {
                 HostFiles.SYSCTL,
                 HostFiles.JOURNALD,
                 HostFiles.NETWORK_MANAGER,
+                HostFiles.NEEDRESTART,
                 HostFiles.PROXY_ENV,
                 HostFiles.LEDGER,
                 FirewallRules.PATH);

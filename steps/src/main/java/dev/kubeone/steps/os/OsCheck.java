@@ -34,6 +34,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
             List<Sysctl> sysctls,
             List<String> missingPrograms,
             boolean networkManager,
+            boolean needrestart,
             boolean selinuxEnforcing,
             Optional<Proxy> proxy,
             List<Job> otherJobs) {}

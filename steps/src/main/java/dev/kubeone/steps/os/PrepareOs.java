@@ -42,7 +42,8 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
             Optional<String> selinux,
             Optional<List<String>> podNetworks,
             Optional<List<String>> hiding,
-            Optional<String> networkManagerConf) {}
+            Optional<String> networkManagerConf,
+            Optional<String> needrestartConf) {}
 
     @Override
     public String title() {
@@ -70,7 +71,8 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                                 Optional.of(manifest.hostPolicy().selinux().name()),
                                 Optional.of(NETWORK.movedAside(host)),
                                 Optional.of(PACKAGES.movedAside(manifest, host)),
-                                Optional.of(HostFiles.networkManager(host))))
+                                Optional.of(HostFiles.networkManager(host)),
+                                Optional.of(HostFiles.needrestart(host)).filter(text -> !text.isEmpty())))
                         // Allows time for the host's first boot to finish.
                         .timeoutSeconds(900)
                         .planned();
@@ -98,6 +100,7 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                         ManagedFiles.differing(host, HostFiles.SYSCTL, HostFiles.sysctl(manifest, host)),
                         ManagedFiles.differing(host, HostFiles.JOURNALD, HostFiles.journald(manifest)),
                         ManagedFiles.differing(host, HostFiles.NETWORK_MANAGER, HostFiles.networkManager(host)),
+                        ManagedFiles.differing(host, HostFiles.NEEDRESTART, HostFiles.needrestart(host)),
                         ManagedFiles.differing(host, HostFiles.PROXY_ENV, proxy))
                 .flatMap(Optional::stream);
         return Stream.of(machine(host), files, firewall(view, host))

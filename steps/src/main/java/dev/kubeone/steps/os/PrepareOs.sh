@@ -2,6 +2,7 @@
 # Purpose: configure the kernel, swap, journal and proxy settings that a node needs.
 # Inputs:  MODULES_CONF, SYSCTL_CONF, JOURNALD_CONF   contents of the managed files
 #          NETWORK_MANAGER_CONF                       content of its drop-in, or empty if the host has no NetworkManager
+#          NEEDRESTART_CONF                           optional: content of its drop-in, if the host has needrestart
 #          PROXY_ENV                                  content of the proxy file, or empty for none
 #          PACKAGE_PROXY_CONF                         content of the package manager's proxy file
 #          CLUSTER                                    the cluster that this host is assigned to
@@ -12,6 +13,9 @@
 # Family:  PACKAGE_PROXY_FILE, UNITS_OFF
 # Effect:  swap disabled permanently; modules loaded; settings applied; cluster traffic allowed in firewalls; conflicting
 #          files moved aside; host marked as part of the cluster. The original state is saved for a reset.
+
+# This comes first, because a new host may be installing updates.
+if [[ -n ${NEEDRESTART_CONF:-} ]]; then write_file /etc/needrestart/conf.d/kubeone.conf 0644 "$NEEDRESTART_CONF" || true; fi
 
 if command -v cloud-init >/dev/null && [[ $(cloud-init status 2>/dev/null || true) == *@(running|not started)* ]]; then
   echo "kubeone: waiting for cloud-init to finish (up to 10 minutes)"

@@ -10,6 +10,7 @@ for name in $PROGRAMS; do
   if ! PATH=$PATH:/usr/sbin:/sbin has "$name"; then fact missingPrograms "$name"; fi
 done
 if has NetworkManager; then fact networkManager; fi
+if [[ -d /etc/needrestart ]]; then fact needrestart; fi
 
 swap=false
 while read -r device _; do

@@ -3,8 +3,11 @@ package dev.kubeone.steps.os;
 import static dev.kubeone.steps.os.OsCheck.OS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.facts.CheckFact;
+import dev.kubeone.steps.Example;
 import dev.kubeone.steps.check.ScratchHost;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,5 +57,29 @@ class OsCheckTest {
 
         assertThat(facts.missingPrograms()).containsExactly("no-such-program");
         assertThat(facts.networkManager()).isTrue();
+    }
+
+    @Test
+    void needrestartSparesJobsAndTheEndpoint() {
+        assertThat(host.observe(OS).needrestart()).isFalse();
+        assertThat(host.file("/etc/needrestart/needrestart.conf", "")
+                        .observe(OS)
+                        .needrestart())
+                .isTrue();
+
+        var manifest = Example.manifest();
+        var view = Example.wanted(
+                manifest,
+                Example.facts(
+                        manifest,
+                        facts -> facts.toBuilder()
+                                .checks(List.of(CheckFact.of("os.needrestart")))
+                                .build()));
+        assertThat(new PrepareOs()
+                        .needed(view, view.hosts().get(0))
+                        .orElseThrow()
+                        .inputs()
+                        .get("NEEDRESTART_CONF"))
+                .endsWith("$nrconf{override_rc}{qr(^(kubeone-|api-endpoint-))} = 0;\n");
     }
 }

@@ -63,7 +63,8 @@ if remove_file /etc/NetworkManager/conf.d/zzz-kubeone.conf && systemctl is-activ
 fi
 for path in /etc/modules-load.d/kubeone.conf /etc/sysctl.d/{zzz,99}-kubeone.conf \
   "$PACKAGE_PROXY_FILE" /etc/systemd/system/containerd.service.d/kubeone-proxy.conf \
-  /etc/systemd/system/kubelet.service.d/kubeone-proxy.conf /etc/systemd/system/containerd.service.d/10-kubeone.conf; do
+  /etc/systemd/system/kubelet.service.d/kubeone-proxy.conf /etc/systemd/system/containerd.service.d/{10-kubeone,00-kubeone-limits}.conf \
+  /etc/needrestart/conf.d/kubeone.conf; do
   remove_file "$path" || true
 done
 if [[ -f /etc/fstab ]] && grep -q '^# off by kubeone: ' /etc/fstab; then

@@ -175,6 +175,7 @@ final class ClusterModel {
                 "kubernetes.io/arch", "amd64", "kubernetes.io/hostname", member.node(), "kubernetes.io/os", "linux"));
         if (member.model().controlPlane()) {
             labels.put(CONTROL_PLANE_LABEL, "");
+            labels.put("node.kubernetes.io/exclude-from-external-load-balancers", "");
         }
         return labels;
     }

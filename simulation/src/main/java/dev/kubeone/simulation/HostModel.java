@@ -189,6 +189,7 @@ final class HostModel {
     }
 
     void configureKubelet(LedgerEntry entry) {
+        file(KubeletSettings.DEFAULTS_PATH, entry.environment().getOrDefault("KUBELET_DEFAULTS", ""));
         file(KubeletSettings.PATH, entry.variable("KUBELET_SETTINGS"));
         awaitsCloud |= entry.environment().containsKey("CLOUD_PROVIDER");
     }

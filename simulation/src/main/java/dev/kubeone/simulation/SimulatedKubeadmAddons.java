@@ -18,7 +18,7 @@ record SimulatedKubeadmAddons() implements KubeadmAddons {
     }
 
     @Override
-    public boolean configureKubeProxy(Map<String, Object> wanted) {
+    public boolean configureKubeProxy(Map<String, Object> wanted, List<String> removed) {
         return false;
     }
 

@@ -2,14 +2,9 @@ package dev.kubeone.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
-import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -29,7 +24,6 @@ import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -45,21 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * longer managed remain unchanged.
  */
 class ChangedManifestTest {
-    private static final YAMLMapper YAML = new YAMLMapper();
-    private static final String MANIFEST = """
-            apiVersion: kubeone.k8c.io/v1beta2
-            kind: KubeOneCluster
-            name: demo
-            versions: {kubernetes: 1.34.4}
-            cloudProvider: {none: {}}
-            clusterNetwork: {cni: {flannel: {}}}
-            controlPlane:
-              hosts: [{publicAddress: 192.0.2.11, hostname: cp-1, sshUsername: root, sshPrivateKeyFile: /keys/id}]
-            staticWorkers:
-              hosts: [{publicAddress: 192.0.2.14, hostname: w-1, sshUsername: root, sshPrivateKeyFile: /keys/id}]
-            apiEndpoint: {host: 192.0.2.10}
-            """;
-
     @TempDir
     static Path folder;
 
@@ -75,13 +54,13 @@ class ChangedManifestTest {
                 SimulatedServices.of(world),
                 OsCatalog.shipped(),
                 Notices.NONE);
-        var manifest = manifest("{}");
+        var manifest = ManifestText.with("{}");
         plan(RunKind.INSTALL, manifest).steps().forEach(step -> run(manifest, step));
     }
 
     @Test
     void withoutAChangeThereIsNothingToDo() throws IOException {
-        assertThat(plan(RunKind.APPLY, manifest("{}")).steps())
+        assertThat(plan(RunKind.APPLY, ManifestText.with("{}")).steps())
                 .extracting(step -> step.id() + ": " + step.reason())
                 .isEmpty();
     }
@@ -119,42 +98,13 @@ class ChangedManifestTest {
                 "{addons: {addons: [{name: etcd-defrag}]}}",
             })
     void aChangeIsNotPassedOver(String change) throws IOException {
-        var plan = plan(RunKind.APPLY, manifest(change));
+        var plan = plan(RunKind.APPLY, ManifestText.with(change));
 
         assertThat(plan.nothingToDo()
                         && plan.blockers().isEmpty()
                         && plan.warnings().isEmpty())
                 .as("nothing to do")
                 .isFalse();
-    }
-
-    private static KubeOneCluster manifest(String change) throws IOException {
-        var text = YAML.writeValueAsString(merged(YAML.readTree(MANIFEST), YAML.readTree(change)));
-        return ManifestReader.of(text.getBytes(StandardCharsets.UTF_8))
-                .named("demo")
-                .read()
-                .manifest();
-    }
-
-    /** Merges maps and lists recursively. A null value removes the field. */
-    private static JsonNode merged(JsonNode base, JsonNode change) {
-        if (base instanceof ObjectNode map && change instanceof ObjectNode) {
-            change.properties().forEach(field -> {
-                if (field.getValue().isNull()) {
-                    map.remove(field.getKey());
-                } else {
-                    map.set(field.getKey(), merged(map.path(field.getKey()), field.getValue()));
-                }
-            });
-            return map;
-        }
-        if (base instanceof ArrayNode list && change instanceof ArrayNode) {
-            for (var n = 0; n < change.size(); n++) {
-                list.set(n, merged(list.path(n), change.get(n)));
-            }
-            return list;
-        }
-        return change;
     }
 
     private static Plan plan(RunKind kind, KubeOneCluster manifest) {

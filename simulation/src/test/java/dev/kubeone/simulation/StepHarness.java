@@ -3,8 +3,10 @@ package dev.kubeone.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
+import dev.kubeone.activities.snapshots.ArchiveFiles;
 import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.hosts.HostException;
@@ -25,16 +27,20 @@ import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
+import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.StepServices;
 import dev.kubeone.steps.step.StepTime;
+import dev.kubeone.workflows.stores.DirectoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -48,6 +54,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -64,6 +71,9 @@ final class StepHarness {
     /** These steps prepare for later steps, so they remain in the plan after they finish. */
     private static final Set<String> NEEDED_UNTIL_LATER = Set.of(
             "DrainNode", "FindVersion", "PrefetchUpgrade", "PullImages", "RecordFiles", "SnapshotEtcd", "UncordonNode");
+
+    /** These report their result as a change every time. */
+    private static final Set<String> REPEATS_HARMLESSLY = Set.of("ReplaceMachines", "TakeBackup", "UploadSnapshot");
 
     private final SkippedTime time = new SkippedTime();
     private final Set<String> proven = new TreeSet<>();
@@ -120,15 +130,22 @@ final class StepHarness {
     }
 
     /** Runs a plan to completion and verifies each step on its first occurrence. */
-    void prove(RunKind kind, KubeOneCluster manifest) {
+    void prove(KubeOneCluster manifest, Supplier<Plan> planner) {
         runs++;
         var run = FIRST + runs;
         var fence = runs++;
-        var plan = plan(kind, manifest);
+        var plan = planner.get();
         assertThat(plan.blockers()).isEmpty();
+        assertThat(plan.steps()).isNotEmpty();
         plan.steps().forEach(step -> {
             if (!step.name().equals(MODELS_CANNOT) && proven.add(step.name())) {
-                prove(kind, manifest, step, run, fence);
+                prove(manifest, step, run, fence);
+                // The steps of other runs are requested, and no difference accounts for them.
+                if (plan.kind().appliesManifest()
+                        || plan.kind().repairsDrift()
+                        || plan.kind().removesCluster()) {
+                    assertGone(step, planner);
+                }
             } else {
                 run(manifest, step, run, fence);
             }
@@ -152,22 +169,36 @@ final class StepHarness {
         steps.forEach(step -> run(manifest, step, FIRST + fence, fence));
     }
 
-    private void prove(RunKind kind, KubeOneCluster manifest, PlannedStep step, String run, int fence) {
+    private static void assertGone(PlannedStep step, Supplier<Plan> planner) {
+        if (!step.gate() && !NEEDED_UNTIL_LATER.contains(step.name())) {
+            assertThat(planner.get().steps().map(PlannedStep::id))
+                    .as("needed behind " + step.id())
+                    .doesNotContain(step.id());
+        }
+    }
+
+    private void prove(KubeOneCluster manifest, PlannedStep step, String run, int fence) {
         var scripted = Operations.step(step.name()) instanceof ScriptStep;
         if (scripted && !step.gate()) {
             cutOff(manifest, step, run, fence);
         }
         run(manifest, step, run, fence);
-        if (!step.gate() && !NEEDED_UNTIL_LATER.contains(step.name())) {
-            assertThat(plan(kind, manifest).steps().map(PlannedStep::id))
-                    .as("needed behind " + step.id())
-                    .doesNotContain(step.id());
-        }
+        var templates = templates(manifest);
         // Within the same run, the ledger returns the job's result. A different run starts the job again.
         var again = scripted ? run + "-again" : run;
-        assertThat(run(manifest, step, again, fence).changed())
+        var changed = run(manifest, step, again, fence).changed();
+        assertThat(changed && !REPEATS_HARMLESSLY.contains(step.name()))
                 .as("a second " + step.id() + " changes something")
                 .isFalse();
+        assertThat(templates(manifest))
+                .as("a second " + step.id() + " starts a rollout")
+                .isEqualTo(templates);
+    }
+
+    private List<String> templates(KubeOneCluster manifest) {
+        return MachineRecord.read(world.folder(), manifest.name()).pools().values().stream()
+                .map(MachinePool::template)
+                .toList();
     }
 
     /** Reboots the host halfway through the job. */
@@ -178,6 +209,9 @@ final class StepHarness {
         var all = reboots.computeIfAbsent(step.host(), any -> new StringBuilder());
         all.append("- ").append(time.now().toEpochMilli() + Math.round(half)).append('\n');
         fault(step.host(), "reboots:\n" + all);
+        if (step.name().equals("RebootHost")) {
+            return; // it waits for its host to return
+        }
         assertThatThrownBy(() -> run(manifest, step, run, fence)).as(step.id()).isInstanceOf(HostException.class);
         time.pause(BOOT);
     }
@@ -192,10 +226,6 @@ final class StepHarness {
         }
     }
 
-    private Plan plan(RunKind kind, KubeOneCluster manifest) {
-        return plan(kind, manifest, RunOptions.NONE);
-    }
-
     private ObservationActivitiesImpl observation() {
         return new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
@@ -205,7 +235,7 @@ final class StepHarness {
                 Notices.NONE);
     }
 
-    private ClusterFacts facts(RunKind kind, KubeOneCluster manifest, RunOptions options) {
+    ClusterFacts facts(RunKind kind, KubeOneCluster manifest, RunOptions options) {
         var look = observation();
         Function<List<HostConfig>, List<HostFacts>> observe = configs -> configs.stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
@@ -271,10 +301,30 @@ final class StepHarness {
                 .workers(manifest.staticWorkers().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
-        var services = SimulatedServices.of(world, StoredSnapshots.in(folder.resolve("snapshots")));
+        var plain = SimulatedServices.of(world, snapshots());
+        var services = step.name().equals("TakeBackup") ? withArchives(plain) : plain;
         var observer = new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time));
         return Operations.step(step.name())
                 .run(new StepContext(input, services, new Skipping(time), observer::diagnose));
+    }
+
+    private StepServices withArchives(StepServices plain) {
+        var backups = new EncryptedBackups(
+                new ArchiveFiles(DirectoryStore.ofWorker(folder.resolve("backups"))),
+                snapshots(),
+                WorkerKey.in(folder.resolve("keys")));
+        return new StepServices(
+                plain.hosts(),
+                plain.apis(),
+                plain.snapshots(),
+                plain.secrets(),
+                plain.web(),
+                plain.components(),
+                backups);
+    }
+
+    SnapshotStore snapshots() {
+        return StoredSnapshots.in(folder.resolve("snapshots"));
     }
 
     private HostConfig target(KubeOneCluster manifest, PlannedStep step) {

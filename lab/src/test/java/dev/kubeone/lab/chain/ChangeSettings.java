@@ -15,7 +15,8 @@ final class ChangeSettings extends Scenario {
     static final String INITIAL = FILES.formatted(DROP_IN) + """
               - {path: /etc/shop/token, secret: planted-token}
             journald: {systemMaxUse: 1G}
-            kubeletConfig: {kubeReserved: {cpu: 100m}}
+            kubeletConfig: {kubeReserved: {cpu: 100m}, maxPods: 50, systemReserved: {memory: 500Mi}}
+            clusterNetwork: {kubeProxy: {extraConfig: {metricsBindAddress: "0.0.0.0:10249"}}}
             controlPlaneComponents:
               apiServer:
                 flags: {audit-policy-file: /etc/audit/policy.yaml, audit-log-path: "-"}

@@ -15,8 +15,10 @@ class SmallChainE2E extends Chain {
         return List.of(
                 new InstallOnUsedHost(),
                 new ChangeSettings(),
+                new RemoveSettings(),
                 new RejectSettings(),
                 new ReplaceOwnEncryptionKey(),
+                new RestoreEtcdFile(),
                 new MisleadProbes(),
                 new ExpireCertificates(),
                 new JoinBesideDeadWorker(),

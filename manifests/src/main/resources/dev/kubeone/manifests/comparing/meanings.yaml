@@ -45,6 +45,7 @@
 - {path: apiEndpoint.port, effect: NODE, text: "Kubeconfigs and kube-proxy are moved to the new port. Kubelets are restarted and machines are replaced."}
 - {path: apiEndpoint.virtualIP, effect: NODE, text: "keepalived and haproxy are installed, reconfigured or removed on the control planes."}
 - {path: apiEndpoint.shutdownDelaySeconds, effect: RESTART, text: "The API servers are restarted, one at a time."}
+- {path: apiEndpoint.watchdog, effect: NODE, text: "The API watchdog is installed on or removed from the control planes. No component is restarted."}
 - {path: apiEndpoint.alternativeNames, effect: RESTART, text: "The API server's certificate is reissued on each control plane."}
 
 - {path: cloudProvider, effect: IMPOSSIBLE, text: "The provider of a cluster cannot be changed. Install a new cluster and migrate the workloads."}
@@ -83,7 +84,7 @@
 - {path: clusterNetwork.cni.cilium.enableL2Announcements, effect: OBJECTS, text: "Cilium is reconfigured; its agents restart node by node."}
 - {path: clusterNetwork.cni.cilium.enableLocalRedirectPolicy, effect: OBJECTS, text: "Cilium is reconfigured; its agents restart node by node."}
 - {path: clusterNetwork.cni.cilium.kubeProxyReplacement, effect: OBJECTS, text: "Service traffic switches between kube-proxy and Cilium. Connections to Services are briefly interrupted on each node."}
-- {path: clusterNetwork.kubeProxy, effect: OBJECTS, text: "kube-proxy is reconfigured and restarted on each node. Connections to Services may be briefly interrupted."}
+- {path: clusterNetwork.kubeProxy, effect: OBJECTS, text: "kube-proxy is reconfigured and restarted on each node. A removed setting returns to its default. Connections to Services may be briefly interrupted."}
 
 - {path: proxy, effect: NODE, text: "The proxy settings of the hosts, containerd and the control plane are updated. Components restart one host at a time."}
 - {path: proxy.noProxy, effect: NODE, text: "The proxy exclusions are updated. containerd and the control plane restart one host at a time."}
@@ -103,7 +104,7 @@
 - {path: features, effect: RESTART, text: "The API server is restarted with the new flags on each control plane."}
 - {path: features.coreDNS, effect: OBJECTS, text: "CoreDNS is reconfigured."}
 - {path: features.metricsServer, effect: OBJECTS, text: "metrics-server is deployed, or no longer managed."}
-- {path: features.nodeLocalDNS, effect: NODE, text: "Changes the DNS cache on each node. Kubelets are restarted with a new DNS address, which pods use when they are recreated."}
+- {path: features.nodeLocalDNS, effect: NODE, text: "The DNS cache is deployed or removed. In IPVS mode, kubelets are restarted with a new DNS address, and the cache stays until the pods that use it are recreated."}
 - {path: features.encryptionProviders, effect: RESTART, text: "Changes how Secrets are stored in etcd. The API servers restart, then every Secret is rewritten."}
 
 - {path: addons, effect: OBJECTS, text: "Addons are applied. An addon that is no longer listed remains until it is deleted."}
@@ -119,7 +120,7 @@
 - {path: packageSources.containerd.version, effect: NODE, text: "containerd is replaced and restarted on each host that runs another version. Without a version, each node keeps its release line."}
 - {path: registryConfiguration, effect: NODE, text: "Images are pulled from a different registry. containerd is reconfigured on each host, and components are updated the next time they are rendered."}
 - {path: loggingConfig, effect: NODE, text: "Kubelets are restarted with the new container log limits."}
-- {path: kubeletConfig, effect: NODE, text: "Every kubelet is restarted with the new settings. Pods keep running. A removed setting remains in effect until the next upgrade."}
+- {path: kubeletConfig, effect: NODE, text: "Every kubelet is restarted with the new settings. Pods keep running. A removed setting returns to its default."}
 - {path: tlsCipherSuites, effect: RESTART, text: "The API server, etcd and kubelets are restarted with the new cipher suites."}
 - {path: controlPlaneComponents, effect: RESTART, text: "The component is restarted with the new flags on each control plane."}
 - {path: controlPlaneComponents.etcd, effect: RESTART, text: "etcd is restarted with the new settings, one member at a time."}

@@ -1,14 +1,18 @@
 package dev.kubeone.steps.dns;
 
 import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
+import dev.kubeone.steps.kubeadm.KubeletSettings;
 import dev.kubeone.steps.plan.BareHostGuard;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -17,8 +21,11 @@ import java.util.stream.Stream;
 public final class DnsCheck extends HostCheck<DnsCheck.Facts> {
     public static final DnsCheck DNS = new DnsCheck();
 
-    /** @param withoutLocalhost the hosts file, if it lacks localhost */
-    public record Facts(List<NameServer> unusableServers, Optional<String> withoutLocalhost) {}
+    /**
+     * @param withoutLocalhost the hosts file, if it lacks localhost
+     * @param cacheUsers the pods whose name server is the DNS cache, if the manifest turns it off
+     */
+    public record Facts(List<NameServer> unusableServers, Optional<String> withoutLocalhost, List<String> cacheUsers) {}
 
     /**
      * CoreDNS forwards to the host's name servers from inside a pod, where a loopback address refers to the pod itself. See
@@ -42,6 +49,12 @@ public final class DnsCheck extends HostCheck<DnsCheck.Facts> {
                 Scope.JOIN,
                 new BareHostGuard("NameServersReachable", (view, host) -> servers(host.facts())),
                 new BareHostGuard("LocalhostNamed", this::localhost));
+        guard(Scope.CONFIGURE, new DnsCacheInUse());
+    }
+
+    @Override
+    public Map<String, String> environment(KubeOneCluster manifest, HostConfig host) {
+        return Map.of("RETIRED_CACHE", manifest.features().nodeLocalDNS().deploy() ? "" : KubeletSettings.LOCAL_DNS);
     }
 
     @Override

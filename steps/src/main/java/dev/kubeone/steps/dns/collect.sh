@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Purpose: collects the name servers that CoreDNS would forward to, and checks that localhost resolves.
-# Inputs:  none
+# Purpose: collects the name servers that CoreDNS would forward to, checks that localhost resolves, and finds the pods that
+#          still depend on the DNS cache.
+# Inputs:  RETIRED_CACHE   optional: the address of the DNS cache if the manifest turns it off
 # Effect:  none
 
 # The file that kubeadm passes to the kubelet.
@@ -13,5 +14,18 @@ while read -r keyword address _ || [[ -n $keyword ]]; do
   if [[ $address == 127.* || $address == ::1 ]]; then fact unusableServers "$address" "$file"; fi
 done < <(cat "$file" 2>/dev/null || true)
 if [[ $any == false ]]; then fact unusableServers "" "$file"; fi
+
+if [[ -n ${RETIRED_CACHE:-} ]]; then
+  # A pod keeps the name server that it got at its start. Only running sandboxes have a task.
+  while read -r path; do
+    id=${path%/*}
+    if load "/run/containerd/io.containerd.runtime.v2.task/k8s.io/${id##*/}/config.json"; then
+      # shellcheck disable=SC2154 # of load
+      if [[ $content =~ sandbox-name\":\ *\"([^\"]+)\".*sandbox-namespace\":\ *\"([^\"]+) ]]; then
+        fact cacheUsers "${BASH_REMATCH[2]}/${BASH_REMATCH[1]}"
+      fi
+    fi
+  done < <(grep -lsxF "nameserver $RETIRED_CACHE" /var/lib/containerd/io.containerd.grpc.v1.cri/sandboxes/*/resolv.conf || true)
+fi
 
 if ! is_node && ! grep -qsE '^[^#]*\slocalhost(\s|#|$)' /etc/hosts; then fact withoutLocalhost /etc/hosts; fi

@@ -1,10 +1,14 @@
 package dev.kubeone.steps.kubeadm;
 
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.model.manifest.FreeForm;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.KubeProxy;
 import dev.kubeone.steps.render.Yaml;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The configuration of kube-proxy. */
 public final class KubeProxyDocument {
@@ -30,6 +34,20 @@ public final class KubeProxyDocument {
         return proxy.skipInstallation()
                 ? Map.of()
                 : FreeForm.merged(said ? settings(Yaml.fields(), proxy) : Map.of(), proxy.extraConfig());
+    }
+
+    /** Returns the {@link #stated} fields as sorted JSON pointers. */
+    public static List<String> fields(KubeOneCluster manifest) {
+        return pointers(JsonPointer.empty(), Yaml.tree(stated(manifest)))
+                .sorted()
+                .toList();
+    }
+
+    private static Stream<String> pointers(JsonPointer path, JsonNode value) {
+        return value.isObject()
+                ? value.propertyStream()
+                        .flatMap(field -> pointers(path.appendProperty(field.getKey()), field.getValue()))
+                : Stream.of(path.toString());
     }
 
     private static Map<String, Object> settings(Yaml.Fields document, KubeProxy proxy) {

@@ -8,13 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The kubelet's configuration, the same on every host. */
+/** The kubelet's configuration that kubeadm gives to every node that joins, including those outside the manifest. */
 final class KubeletDocument {
     static final String API = "kubelet.config.k8s.io/v1beta1";
     static final String KIND = "KubeletConfiguration";
-
-    /** The address of the node-local DNS cache. Must match the component's manifest. */
-    private static final String LOCAL_DNS = "169.254.20.10";
 
     private KubeletDocument() {}
 
@@ -33,7 +30,7 @@ final class KubeletDocument {
         // In other modes, the cache also listens on the CoreDNS address, so pods need no change.
         if (manifest.features().nodeLocalDNS().deploy()
                 && manifest.clusterNetwork().kubeProxy().ipvs() != null) {
-            document.put("clusterDNS", List.of(LOCAL_DNS));
+            document.put("clusterDNS", List.of(KubeletSettings.LOCAL_DNS));
         }
         // From 1.35, the kubelet requires this to start on cgroup v1. The setting applies to all nodes, including
         // future ones.

@@ -18,10 +18,57 @@ public final class KubeletSettings {
 
     public static final String PATH = FOLDER + "/10-kubeone.conf";
 
+    /** The name sorts first, so that the user's own files take precedence. */
+    public static final String DEFAULTS_PATH = FOLDER + "/0-kubeone.conf";
+
+    /** A null removes a field. Numbers are stated, because not every release fills in defaults after it has merged the files. */
+    private static final String DEFAULTS = """
+            apiVersion: kubelet.config.k8s.io/v1beta1
+            kind: KubeletConfiguration
+            clusterDNS: %s
+            tlsCipherSuites: null
+            systemReserved: null
+            kubeReserved: null
+            evictionHard: %s
+            maxPods: 110
+            podPidsLimit: -1
+            imageGCHighThresholdPercent: 85
+            imageGCLowThresholdPercent: 80
+            imageMinimumGCAge: 2m
+            imageMaximumGCAge: 0s
+            """;
+
+    /** The kubelet's own thresholds, which it applies only if its main file has none. */
+    private static final String EVICTION = "{memory.available: 100Mi, nodefs.available: 10%, nodefs.inodesFree: 5%,"
+            + " imagefs.available: 15%, imagefs.inodesFree: 5%, containerfs.available: null, containerfs.inodesFree: null,"
+            + " pid.available: null}";
+
+    /** The address of the node-local DNS cache. Must match the component's manifest. */
+    public static final String LOCAL_DNS = "169.254.20.10";
+
     private KubeletSettings() {}
 
     public static String of(KubeOneCluster manifest, HostConfig host) {
         return Yaml.documents(List.of(fields(manifest, host)));
+    }
+
+    /** Returns the name servers of pods. */
+    public static List<String> dns(KubeOneCluster manifest) {
+        return Yaml.tree(KubeletDocument.withDns(manifest))
+                .path("clusterDNS")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    /**
+     * Returns the file that resets the manifest's fields. kubeadm's configuration has the values of the install or the last
+     * upgrade, which would otherwise stay in effect after a field is removed from the manifest.
+     *
+     * @param ownEviction whether the manifest's cluster-wide thresholds replace those of the kubelet
+     */
+    public static String defaults(List<String> dns, boolean ownEviction) {
+        return DEFAULTS.formatted(Yaml.tree(dns), ownEviction ? "null" : EVICTION);
     }
 
     /** Returns the host's whole configuration after an upgrade, without the kubelet's and kubeadm's defaults. */

@@ -15,6 +15,7 @@ import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Writes the per-host kubelet settings before the host becomes a node and whenever they change in the manifest. */
@@ -27,13 +28,20 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
      *     flag
      * @param requestCertificate present if the kubelet of an adopted node signs its own serving certificate
      * @param resetManagers present if the checkpoints of the CPU and memory managers become invalid
+     * @param dns the name servers of pods; absent from plans of earlier releases
+     * @param ownEviction present if the manifest has cluster-wide thresholds
      */
     public record Inputs(
             String kubeletSettings,
             Optional<String> cloudProvider,
             Optional<String> node,
             Optional<Boolean> requestCertificate,
-            Optional<Boolean> resetManagers) {}
+            Optional<Boolean> resetManagers,
+            Optional<List<String>> dns,
+            Optional<Boolean> ownEviction) {}
+
+    /** The script also gets the file of defaults, which would make plans larger. */
+    public record Environment(Inputs inputs, Optional<String> kubeletDefaults) {}
 
     @Override
     public String title() {
@@ -43,10 +51,16 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var settings = KubeletSettings.of(view.manifest(), host.config());
+        var dns = KubeletSettings.dns(view.manifest());
+        var ownEviction = !view.manifest().kubeletConfig().evictionHard().isEmpty();
         var lacksFlag = lacksCloudFlag(view, host);
         var selfSigned = AdoptionCheck.ADOPTION.of(host).selfSignedKubelet();
         var differences = new ArrayList<Difference>();
         ManagedFiles.differing(host, KubeletSettings.PATH, settings).ifPresent(differences::add);
+        if (differences.isEmpty()) {
+            ManagedFiles.differing(host, KubeletSettings.DEFAULTS_PATH, KubeletSettings.defaults(dns, ownEviction))
+                    .ifPresent(differences::add);
+        }
         if (lacksFlag) {
             differences.add(Difference.of("kubelet --cloud-provider", Difference.ABSENT, EXTERNAL));
         }
@@ -61,7 +75,9 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
                                 lacksFlag ? Optional.of(EXTERNAL) : Optional.empty(),
                                 lacksFlag ? Optional.of(host.nodeName()) : Optional.empty(),
                                 selfSigned ? Optional.of(true) : Optional.empty(),
-                                drainReason(view, host).map(reason -> true)))
+                                drainReason(view, host).map(reason -> true),
+                                Optional.of(dns),
+                                Optional.of(true).filter(any -> ownEviction)))
                         .timeoutSeconds(420)
                         .mayInterrupt(host.facts().cluster().kubeletConf())
                         .planned();
@@ -93,6 +109,13 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
     public StepResult run(StepContext context, Inputs inputs) {
         // Set the taint first. The controller initializes only tainted nodes, and then removes the taint.
         inputs.node().ifPresent(node -> CloudTaint.set(context, node));
-        return context.runJob(script(""), inputs);
+        var defaults = inputs.dns()
+                .map(dns -> KubeletSettings.defaults(dns, inputs.ownEviction().isPresent()));
+        return context.runJob(script(""), new Environment(inputs, defaults));
+    }
+
+    @Override
+    public Class<? extends Record> environment() {
+        return Environment.class;
     }
 }

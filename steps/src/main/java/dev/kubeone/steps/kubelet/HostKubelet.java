@@ -23,6 +23,6 @@ public final class HostKubelet extends Feature {
 
     @Override
     public Stream<String> files(KubeOneCluster manifest, OsCatalog catalog) {
-        return Stream.of(KubeletSettings.PATH);
+        return Stream.of(KubeletSettings.DEFAULTS_PATH, KubeletSettings.PATH);
     }
 }

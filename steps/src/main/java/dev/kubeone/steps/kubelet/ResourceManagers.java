@@ -33,7 +33,10 @@ final class ResourceManagers {
             try {
                 var fields = fields(new String(Base64.getDecoder().decode(words[1]), UTF_8));
                 running.setAll(fields);
-                if (!words[0].endsWith(KubeletSettings.PATH)) {
+                if (!words[0].contains("/kubelet.conf.d/")) {
+                    // The desired files reset these.
+                    inherited.setAll(fields.remove(List.of("kubeReserved", "systemReserved")));
+                } else if (!words[0].endsWith(KubeletSettings.PATH)) {
                     inherited.setAll(fields);
                 }
             } catch (IllegalArgumentException e) {
@@ -43,7 +46,10 @@ final class ResourceManagers {
                         words[0] + " is not valid YAML"));
             }
         }
-        return List.of(CheckFact.of("kubelet.managers", running.toString(), inherited.toString()));
+        return List.of(CheckFact.of(
+                "kubelet.managers",
+                running.removeNulls().toString(),
+                inherited.removeNulls().toString()));
     }
 
     /** @param dropIn the desired content of the drop-in file */

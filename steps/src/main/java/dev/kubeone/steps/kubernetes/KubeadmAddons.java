@@ -24,8 +24,12 @@ public interface KubeadmAddons {
      */
     List<Difference> kubeProxyDifferences(Map<String, Object> wanted);
 
-    /** Merges these fields into kube-proxy's configuration and restarts its pods. Returns whether anything changed. */
-    boolean configureKubeProxy(Map<String, Object> wanted);
+    /**
+     * Merges these fields into kube-proxy's configuration and restarts its pods. Returns whether anything changed.
+     *
+     * @param removed JSON pointers of the fields that return to their defaults
+     */
+    boolean configureKubeProxy(Map<String, Object> wanted, List<String> removed);
 
     /**
      * Returns user changes to the objects that kubeadm replaces during an upgrade, as input for {@code kubectl apply

@@ -2,7 +2,6 @@ package dev.kubeone.steps.nodes;
 
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.UnlistedNodes;
-import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.Taint;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
@@ -16,7 +15,6 @@ import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -31,7 +29,10 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
     private static final List<String> KUBEADM_LABELS =
             List.of("node-role.kubernetes.io/control-plane", "node.kubernetes.io/exclude-from-external-load-balancers");
 
-    private static final String NO_TAINTS = ManagedTaints.ANNOTATION + "-";
+    /** These annotations list the keys that came from the manifest, so that exactly those are removed with their entries. */
+    private static final String OWN_LABELS = "kubeone.io/labels";
+
+    private static final String OWN_ANNOTATIONS = "kubeone.io/annotations";
 
     @Override
     public String title() {
@@ -58,7 +59,7 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
                 .inputs(new Inputs(
                         host.nodeName(),
                         labels,
-                        annotations(host.config()),
+                        annotations(host),
                         host.config().taints()))
                 .timeoutSeconds(180)
                 .attempts(5)
@@ -82,13 +83,15 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
             if (host.member()) {
                 return List.of(Difference.because("the node is registered again"));
             }
-            return config.labels().isEmpty() && annotations(config).keySet().equals(Set.of(NO_TAINTS))
+            return config.labels().isEmpty()
+                            && config.annotations().isEmpty()
+                            && annotations(host).keySet().stream().allMatch(key -> key.endsWith("-"))
                     ? List.of()
                     : List.of(Difference.because("the node is new"));
         }
         return Stream.of(
                         differing("label", labels(host), host.node().labels()),
-                        differing("annotation", annotations(config), host.node().annotations()),
+                        differing("annotation", annotations(host), host.node().annotations()),
                         taintsDiffer(host.node(), config.taints()))
                 .flatMap(found -> found)
                 .toList();
@@ -106,7 +109,7 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
 
     /** Returns the labels that this step sets. */
     public static Map<String, String> labels(HostView host, boolean newNode) {
-        var all = new TreeMap<>(host.config().labels());
+        var all = withRemovals(host, host.config().labels(), OWN_LABELS);
         if (host.controlPlane() && newNode) {
             KUBEADM_LABELS.stream()
                     .filter(label -> !all.containsKey(label + "-"))
@@ -116,18 +119,43 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
     }
 
     /**
-     * Returns the manifest's annotations, the record of managed taints, and the pinned SSH host key, which is needed to
+     * Returns the manifest's annotations, the records of what the manifest manages, and the pinned SSH host key, which is needed to
      * remove the host later.
      */
-    private static Map<String, String> annotations(HostConfig config) {
-        var all = new TreeMap<>(config.annotations());
+    private static Map<String, String> annotations(HostView host) {
+        var config = host.config();
+        var all = withRemovals(host, config.annotations(), OWN_ANNOTATIONS);
         if (!config.sshHostPublicKey().isBlank()) {
             all.putIfAbsent(
                     UnlistedNodes.SSH_HOST_KEY, config.sshHostPublicKey().strip());
         }
         var taints = ManagedTaints.record(config.taints());
-        all.put(taints.isEmpty() ? NO_TAINTS : ManagedTaints.ANNOTATION, taints);
+        all.put(ManagedTaints.ANNOTATION + (taints.isEmpty() ? "-" : ""), taints);
+        Map.of(OWN_LABELS, config.labels(), OWN_ANNOTATIONS, config.annotations())
+                .forEach((name, entries) -> {
+                    var keys = entries.keySet().stream()
+                            .filter(key -> !key.endsWith("-") && !KUBEADM_LABELS.contains(key))
+                            .sorted()
+                            .collect(Collectors.joining(","));
+                    if (!keys.isEmpty()) {
+                        all.put(name, keys);
+                    } else if (!recorded(host, name).isEmpty()) {
+                        all.put(name + "-", "");
+                    }
+                });
         return all;
+    }
+
+    private static Map<String, String> withRemovals(HostView host, Map<String, String> wanted, String record) {
+        var all = new TreeMap<>(wanted);
+        recorded(host, record).stream().filter(key -> !wanted.containsKey(key)).forEach(key -> all.put(key + "-", ""));
+        return all;
+    }
+
+    private static List<String> recorded(HostView host, String record) {
+        var node = host.node();
+        var keys = node == null ? "" : node.annotations().getOrDefault(record, "");
+        return keys.isEmpty() ? List.of() : List.of(keys.split(","));
     }
 
     private static Stream<Difference> differing(String what, Map<String, String> wanted, Map<String, String> seen) {

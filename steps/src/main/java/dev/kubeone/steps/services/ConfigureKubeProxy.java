@@ -1,6 +1,7 @@
 package dev.kubeone.steps.services;
 
 import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.kubeadm.KubeProxyDocument;
@@ -8,15 +9,27 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Applies the manifest's kube-proxy settings to an existing cluster. In a new cluster, kubeadm applies them. */
+/**
+ * Applies the manifest's kube-proxy settings to an existing cluster. In a new cluster, kubeadm applies them. Users edit the
+ * same configuration, so the applied record says which fields came from the manifest.
+ */
 public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.Inputs> {
-    /** The name under which its differences are reported. */
+    /** The name under which its differences are reported, and its key in the applied record. */
     public static final String NAME = "kube-proxy";
 
-    public record Inputs(Map<String, Object> configuration) {}
+    /**
+     * Fields are JSON pointers.
+     *
+     * @param configuration empty if only the record changes
+     * @param removed the recorded fields that the manifest no longer has
+     * @param fields the new record; absent if the manifest has none, and in plans of earlier releases
+     */
+    public record Inputs(Map<String, Object> configuration, Optional<List<String>> removed, Optional<String> fields) {}
 
     @Override
     public String title() {
@@ -25,22 +38,46 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {
-        var differences = view.facts().api().driftOf(NAME);
-        return differences.isEmpty()
-                ? Optional.empty()
-                : Need.of(this, differences)
-                        .about(Subject.component(NAME))
-                        .inputs(new Inputs(KubeProxyDocument.stated(view.manifest())))
-                        .timeoutSeconds(180)
-                        .attempts(5)
-                        .skippable()
-                        .planned();
+        var fields = KubeProxyDocument.fields(view.manifest());
+        var recorded =
+                view.facts().api().applied().getOrDefault(NAME, "").lines().toList();
+        var removed = recorded.stream().filter(field -> !fields.contains(field)).toList();
+        var differences = Stream.concat(
+                        view.facts().api().driftOf(NAME).stream(),
+                        removed.stream()
+                                .map(field -> Difference.because("kube-proxy's "
+                                        + field.substring(1).replace('/', '.') + " returns to its default")))
+                .toList();
+        var onlyRecords = differences.isEmpty();
+        if (onlyRecords && recorded.equals(fields)) {
+            return Optional.empty();
+        }
+        return Need.of(
+                        this,
+                        onlyRecords
+                                ? List.of(Difference.because("its fields from the manifest are not recorded yet"))
+                                : differences)
+                .about(Subject.component(NAME))
+                .inputs(new Inputs(
+                        onlyRecords ? Map.of() : KubeProxyDocument.stated(view.manifest()),
+                        Optional.of(removed).filter(any -> !removed.isEmpty()),
+                        Optional.of(String.join("\n", fields)).filter(text -> !text.isEmpty())))
+                .timeoutSeconds(180)
+                .attempts(5)
+                .skippable()
+                .planned();
     }
 
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
+        var removed = inputs.removed().orElse(List.of());
         try (var api = context.api()) {
-            var changed = api.kubeadmAddons().configureKubeProxy(inputs.configuration());
+            var changed = (!inputs.configuration().isEmpty() || !removed.isEmpty())
+                    && api.kubeadmAddons().configureKubeProxy(inputs.configuration(), removed);
+            inputs.fields()
+                    .ifPresentOrElse(
+                            fields -> api.applied().add(NAME, fields),
+                            () -> api.applied().remove(NAME));
             return new StepResult(
                     changed, changed ? "configured; its pods are replaced node by node" : "up to date", 0);
         }

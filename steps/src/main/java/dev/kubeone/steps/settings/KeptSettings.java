@@ -6,6 +6,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.LoggingConfig;
 import dev.kubeone.model.manifest.PodSettings;
 import dev.kubeone.model.messages.NamedFiles;
+import dev.kubeone.model.network.Cidr;
 import dev.kubeone.steps.apiserver.ApiServerFeatures;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.kubeadm.ComponentArguments;
@@ -118,11 +119,12 @@ public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig
             return wanted.containsKey(KubeletFileSettings.OF_FLAGS.getOrDefault(setting.name(), ""));
         }
         var value = wanted.get(setting.name());
-        return value != null && (value.toString().equals(setting.value()) || isStated(setting.name()));
+        return value != null && (value.toString().equals(setting.value()) || isStated(setting));
     }
 
     /** Whether a value that a run gives the kubelet comes from the manifest, and is not a default. */
-    private boolean isStated(String field) {
+    private boolean isStated(Setting setting) {
+        var field = setting.name();
         var extra = Yaml.tree(host.kubelet().orElse(manifest.kubeletConfig()).extraConfig());
         return switch (field) {
             case "containerLogMaxSize" ->
@@ -132,11 +134,18 @@ public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig
                         manifest.loggingConfig().containerLogMaxFiles(), LoggingConfig.DEFAULTS.containerLogMaxFiles());
             case "clusterDNS" ->
                 !manifest.clusterNetwork().clusterDNS().isEmpty()
-                        || manifest.features().nodeLocalDNS().deploy();
+                        || (manifest.features().nodeLocalDNS().deploy() && isUsualDns(setting.value()));
             case "readOnlyPort", "failCgroupV1", "authentication.anonymous.enabled" ->
                 KubeletFileSettings.leaves(extra).containsKey(field);
             default -> true;
         };
+    }
+
+    /** With the DNS cache, its own address and that of CoreDNS both work. */
+    private boolean isUsualDns(String addresses) {
+        var coreDns = Cidr.parse(manifest.clusterNetwork().serviceSubnet()).map(services -> services.ipv4At(10));
+        return Stream.concat(coreDns.stream(), Stream.of(KubeletSettings.LOCAL_DNS))
+                .anyMatch(address -> addresses.equals("[\"" + address + "\"]"));
     }
 
     /** The content of a secret drop-in is not compared. */

@@ -79,8 +79,8 @@ public record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
     }
 
     @Override
-    public boolean configureKubeProxy(Map<String, Object> wanted) {
-        return api.call("configure kube-proxy", client -> new KubeProxySettings(client).bring(wanted));
+    public boolean configureKubeProxy(Map<String, Object> wanted, List<String> removed) {
+        return api.call("configure kube-proxy", client -> new KubeProxySettings(client).bring(wanted, removed));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes.kubeadm;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.activities.kubernetes.api.ApiNames;
@@ -41,11 +42,11 @@ final class KubeProxySettings {
         return text == null ? List.of() : differences(read(text), tree(wanted));
     }
 
-    boolean bring(Map<String, Object> wanted) {
-        return ConflictRetry.change(() -> bringOnce(wanted));
+    boolean bring(Map<String, Object> wanted, List<String> removed) {
+        return ConflictRetry.change(() -> bringOnce(wanted, removed));
     }
 
-    private boolean bringOnce(Map<String, Object> wanted) {
+    private boolean bringOnce(Map<String, Object> wanted, List<String> removed) {
         var map = map().get();
         var text = map == null ? null : map.getData().get(KEY);
         if (text == null) {
@@ -53,6 +54,11 @@ final class KubeProxySettings {
         }
         var tree = read(text);
         var changed = !differences(tree, tree(wanted)).isEmpty();
+        for (var field : removed) {
+            var pointer = JsonPointer.compile(field);
+            changed |= tree.at(pointer.head()) instanceof ObjectNode parent
+                    && parent.remove(pointer.last().getMatchingProperty()) != null;
+        }
         if (changed) {
             merge(tree, tree(wanted));
             var merged = client.getKubernetesSerialization().asYaml(tree);

@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -131,7 +132,7 @@ class Fabric8KubeadmAddonsIT {
         assertThat(settings.differences(WANTED))
                 .as("somebody else does its work")
                 .isEmpty();
-        assertThat(settings.bring(WANTED)).isFalse();
+        assertThat(settings.bring(WANTED, List.of())).isFalse();
 
         create(DEPLOYED);
         assertThat(settings.differences(Map.of("mode", "iptables"))).isEmpty();
@@ -140,12 +141,18 @@ class Fabric8KubeadmAddonsIT {
                         Difference.of("kube-proxy's ipvs.scheduler", Difference.ABSENT, "lc"),
                         Difference.of("kube-proxy's mode", Difference.ABSENT, "ipvs"));
 
-        assertThat(settings.bring(WANTED)).isTrue();
+        assertThat(settings.bring(WANTED, List.of())).isTrue();
         assertThat(configuration(client))
                 .contains("mode: ipvs", "scheduler: lc", "strictARP: true", "metricsBindAddress: 0.0.0.0:10249");
         var started = generation(client);
-        assertThat(settings.bring(WANTED)).isFalse();
+        assertThat(settings.bring(WANTED, List.of())).isFalse();
         assertThat(generation(client)).as("no pod is replaced twice").isEqualTo(started);
+
+        var removed = List.of("/mode", "/ipvs/scheduler", "/conntrack/min");
+        assertThat(settings.bring(Map.of(), removed)).isTrue();
+        assertThat(configuration(client)).contains("strictARP: true").doesNotContain("mode:", "scheduler:");
+        assertThat(generation(client)).isEqualTo(started + 1);
+        assertThat(settings.bring(Map.of(), removed)).isFalse();
     }
 
     private static String configuration(KubernetesClient client) {

@@ -285,6 +285,7 @@ record JobModel(
         BY_NAME.put("PrepareSurvivor", unmodeled(3, "single-member cluster prepared"));
         BY_NAME.put("PruneKeptData", unmodeled(1, "old copies deleted"));
         BY_NAME.put("UpdateRestoredObjects", unmodeled(1, "ConfigMaps"));
+        BY_NAME.put("RestoreAddons", unmodeled(1, "kubeadm-config"));
         BY_NAME.put("RemoveLostNodes", unmodeled(2, "Nodes deleted"));
         BY_NAME.put("RemoveLostPods", unmodeled(2, "pods deleted"));
         BY_NAME.put("ReplaceEtcdData", unmodeled(1, "etcd data replaced"));

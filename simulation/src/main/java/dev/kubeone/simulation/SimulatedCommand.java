@@ -59,7 +59,8 @@ final class SimulatedCommand {
                         command.environment(),
                         SimulatedCa.fileDigest(),
                         host.model().controlPlaneVersion()));
-            case "prepare-scratch", "receive-in-scratch", "remove-scratch" -> success("");
+            case "prepare-scratch", "receive-in-scratch", "remove-scratch", "receive-snapshot", "receive-files" ->
+                success("");
             case "verify-in-scratch" -> success(SimulatedBackup.verified(command.environment()));
             case "remove-snapshot", "rotation/read-rotation.sh" -> success("");
             case "rotation/read-signer.sh" ->

@@ -195,8 +195,10 @@ record SimulatedMachines(ClusterStore store) implements Machines {
     }
 
     @Override
-    public boolean replaceAll(String name) {
-        return change(name, pool -> pool.with(pool.spec(), pool.template() + "'"));
+    public boolean replaceAll(String name, String request) {
+        var mark = "'" + request;
+        return change(
+                name, pool -> pool.template().endsWith(mark) ? pool : pool.with(pool.spec(), pool.template() + mark));
     }
 
     private boolean change(String name, UnaryOperator<MachinePool> change) {

@@ -69,7 +69,7 @@ class MachinesOnSimulatedHostsTest {
         world = new SimulatedWorld(folder, time, JobTimes.OF_MODELS);
     }
 
-    private static KubeOneCluster with(KubeOneCluster manifest, int replicas, String... names) {
+    static KubeOneCluster with(KubeOneCluster manifest, int replicas, String... names) {
         var pools = Stream.of(names)
                 .map(name -> new DynamicWorker(name, replicas, provider(Map.of()), null))
                 .toList();

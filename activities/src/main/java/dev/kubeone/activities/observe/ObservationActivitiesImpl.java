@@ -220,7 +220,8 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
     @Override
     public MachinesAnswer machines(MachinesRequest request) {
         try (var api = apis.connect(request.manifest().controlPlane().hosts())) {
-            return new MachineCommands(api.machines()).answer(request);
+            return new MachineCommands(api.machines())
+                    .answer(request, Activity.getExecutionContext().getInfo().getWorkflowRunId());
         } catch (OperatorException e) {
             throw FailureCodec.encode(e.failure(), e);
         }

@@ -20,14 +20,15 @@ public final class MachineCommands {
     /**
      * Applies the requested change and returns the current state.
      *
+     * @param id is the same for every attempt of the request
      * @throws OperatorException of kind USAGE if the MachineDeployment does not exist
      */
-    public MachinesAnswer answer(MachinesRequest request) {
+    public MachinesAnswer answer(MachinesRequest request, String id) {
         var name = request.machineDeployment();
         var there = switch (request.change()) {
             case NONE -> true;
             case SCALE -> machines.scale(name, request.replicas());
-            case ROLLOUT -> machines.replaceAll(name);
+            case ROLLOUT -> machines.replaceAll(name, id);
             case PAUSE -> machines.pause(name, true);
             case RESUME -> machines.pause(name, false);
         };

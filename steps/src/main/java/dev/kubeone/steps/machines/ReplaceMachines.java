@@ -52,7 +52,7 @@ public final class ReplaceMachines implements ClusterStep<ReplaceMachines.Inputs
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
         try (var api = context.api()) {
-            var exists = api.machines().replaceAll(inputs.machineDeployment());
+            var exists = api.machines().replaceAll(inputs.machineDeployment(), context.jobId());
             return new StepResult(exists, exists ? "replacement started" : "it no longer exists", 0);
         }
     }

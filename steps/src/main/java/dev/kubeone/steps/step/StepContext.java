@@ -144,7 +144,7 @@ public final class StepContext {
     }
 
     /** Returns the job ID on the host, which is stable across attempts of this step in this run. */
-    private String jobId() {
+    public String jobId() {
         return (input.runId() + "-" + input.step().id()).replaceAll("[^A-Za-z0-9.-]", "-");
     }
 }

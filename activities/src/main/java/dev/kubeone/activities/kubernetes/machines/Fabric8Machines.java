@@ -88,8 +88,12 @@ public record Fabric8Machines(ApiCalls api) implements Machines {
     }
 
     @Override
-    public boolean replaceAll(String name) {
-        return merge("roll out", name, MachineApi::replacingAll);
+    public boolean replaceAll(String name, String request) {
+        return api.call("roll out MachineDeployment " + name, client -> {
+            var found = MachineApi.find(client, name);
+            found.ifPresent(each -> each.rollOut(request));
+            return found.isPresent();
+        });
     }
 
     private boolean merge(String what, String name, String patch) {

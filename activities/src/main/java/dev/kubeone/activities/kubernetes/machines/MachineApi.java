@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.net.HttpURLConnection;
 import java.time.Instant;
@@ -19,6 +21,9 @@ import java.util.stream.Stream;
 enum MachineApi {
     MACHINE_CONTROLLER(MachineProvisioner.MACHINE_CONTROLLER, "cluster.k8s.io", "v1alpha1"),
     CLUSTER_API(MachineProvisioner.CLUSTER_API, "cluster.x-k8s.io", "v1beta2");
+
+    /** The request that started the last rollout. */
+    private static final String REQUEST = "kubeone.io/rolled-out-by";
 
     private final MachineProvisioner maker;
     private final String group;
@@ -91,7 +96,17 @@ enum MachineApi {
     }
 
     /** An existing MachineDeployment and its API. */
-    record Found(MachineApi api, Resource<GenericKubernetesResource> deployment) {}
+    record Found(MachineApi api, Resource<GenericKubernetesResource> deployment) {
+        /** One patch starts the rollout and records the request, so that a retry can recognize it. */
+        void rollOut(String request) {
+            var annotations = deployment.require().getMetadata().getAnnotations();
+            if (annotations == null || !request.equals(annotations.get(REQUEST))) {
+                var patch = "{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}, \"spec\": %s}";
+                deployment.patch(
+                        PatchContext.of(PatchType.JSON_MERGE), patch.formatted(REQUEST, request, api.replacingAll()));
+            }
+        }
+    }
 
     /** Returns the patch that sets the kubelet version. Only Cluster API requires a leading v. */
     String settingKubelet(String version) {
@@ -101,13 +116,13 @@ enum MachineApi {
         return "{\"spec\": {\"template\": {\"spec\": {" + field + "}}}}";
     }
 
-    /** Returns the patch that triggers the replacement of all machines. */
+    /** Returns the spec that triggers the replacement of all machines. */
     String replacingAll() {
         return this == MACHINE_CONTROLLER
                 // Any change to the template triggers a rollout.
-                ? "{\"spec\": {\"template\": {\"spec\": {\"metadata\": {\"annotations\": {\"kubeone.io/rolled-out-at\": \""
-                        + Instant.now() + "\"}}}}}}"
-                : "{\"spec\": {\"rollout\": {\"after\": \"" + Instant.now() + "\"}}}";
+                ? "{\"template\": {\"spec\": {\"metadata\": {\"annotations\": {\"kubeone.io/rolled-out-at\": \""
+                        + Instant.now() + "\"}}}}}"
+                : "{\"rollout\": {\"after\": \"" + Instant.now() + "\"}}";
     }
 
     private static List<GenericKubernetesResource> known(Supplier<List<GenericKubernetesResource>> list) {

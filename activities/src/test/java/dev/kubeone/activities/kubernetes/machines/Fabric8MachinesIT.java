@@ -100,7 +100,23 @@ class Fabric8MachinesIT {
                 .as("the manifest takes the field back")
                 .isTrue();
         assertThat(pool().wanted().kubelet()).isEqualTo("1.35.1");
+
+        machines.replaceAll("pool-a", "run-1");
+        var started = generation();
+        assertThat(machines.replaceAll("pool-a", "run-1")).isTrue();
+        assertThat(generation()).as("a retry starts no second rollout").isEqualTo(started);
+        machines.replaceAll("pool-a", "run-2");
+        assertThat(generation()).isEqualTo(started + 1);
         assertThat(machines.delete("pool-a", true)).isTrue();
+    }
+
+    private static long generation() {
+        return MachineApi.find(client, "pool-a")
+                .orElseThrow()
+                .deployment()
+                .get()
+                .getMetadata()
+                .getGeneration();
     }
 
     private static MachineDeployment pool() {

@@ -49,8 +49,12 @@ public interface Machines {
      */
     boolean setKubelet(String name, String version);
 
-    /** Starts a rolling replacement of all machines and returns whether the MachineDeployment exists. */
-    boolean replaceAll(String name);
+    /**
+     * Starts a rolling replacement of all machines and returns whether the MachineDeployment exists.
+     *
+     * @param request letters, digits, dots and hyphens; if it is that of the last replacement, none is started
+     */
+    boolean replaceAll(String name, String request);
 
     /** Returns the names of pending CertificateSigningRequests from joining nodes. */
     List<String> requestsToJoin();

@@ -58,7 +58,7 @@ final class InstallOnUsedSystems extends Scenario {
 
     @Override
     void run() {
-        hosts.onHost(hosts.worker(2), UFW);
+        hosts.onHost(controlPlane(3), UFW);
         onFirst("sed -i '1i MaxSessions 1' /etc/ssh/sshd_config && systemctl restart ssh");
         assertThat(onFirst(OWN_RUNTIME + "date --version; sudo --version")).contains("uutils", "sudo-rs");
         hosts.onHost(
@@ -78,7 +78,7 @@ final class InstallOnUsedSystems extends Scenario {
         cluster.change("hostPolicy: {containerRuntimes: replace}");
         assertThat(apply())
                 .contains(
-                        "w-2: ufw is active",
+                        "cp-3: ufw is active",
                         "cp-2: firewalld is active",
                         "cp-2: podman will be removed",
                         "w-1: Docker remains installed",

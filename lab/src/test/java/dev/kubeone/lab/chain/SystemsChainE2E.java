@@ -4,13 +4,13 @@ import dev.kubeone.lab.LabHosts;
 import java.util.List;
 
 /**
- * A control plane with the Rust coreutils and sudo-rs, one with dnf, and worker nodes with Ubuntu 22.04 and 24.04. They have
+ * Control planes with the Rust coreutils and sudo-rs, with dnf and with Ubuntu 24.04, and a worker node with Ubuntu 22.04. They have
  * firewalls and other container runtimes.
  */
 class SystemsChainE2E extends Chain {
     @Override
     LabHosts hosts() {
-        return LabHosts.ofChain("uutils dnf jammy noble", 2, 2);
+        return LabHosts.ofChain("uutils dnf noble jammy", 3, 1);
     }
 
     @Override

@@ -11,7 +11,7 @@ cloudProvider:
 
 clusterNetwork:
   cni:
-    flannel: {}
+    canal: {}
 
 # Mirrors must have the same layout as the public repositories.
 packageSources:

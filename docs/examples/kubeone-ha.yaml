@@ -19,7 +19,7 @@ clusterNetwork:
   podSubnet: 10.244.0.0/16
   serviceSubnet: 10.96.0.0/12
   cni:
-    flannel: {}
+    canal: {}
 
 # The SSH settings are defined once and merged into the other hosts with a YAML anchor.
 controlPlane:

@@ -11,7 +11,7 @@ cloudProvider:
 
 clusterNetwork:
   cni:
-    flannel: {}
+    canal: {}
 
 controlPlane:
   hosts:

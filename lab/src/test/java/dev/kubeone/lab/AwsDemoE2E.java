@@ -105,7 +105,7 @@ class AwsDemoE2E {
     void temporaryCredentialsAreRefusedBeforeAnyChange() {
         var file = LabCluster.write(cluster.folder().resolve("temporary.yaml"), "AWS_ACCESS_KEY_ID: ASIALAB\n");
 
-        for (var command : List.of("plan", "start-install")) {
+        for (var command : List.of("plan", "apply")) {
             var refused = finish(start(command, "-c", file.toString()));
             assertThat(refused.code()).isNotZero();
             assertThat(refused.output()).contains("set MC_AWS_ACCESS_KEY_ID");
@@ -115,7 +115,7 @@ class AwsDemoE2E {
     @Test
     @Order(3)
     void theInstallEndsWithTwoMachines() {
-        finish(start("start-install", "-y", "--accept-new-host-keys")).mustSucceed();
+        finish(start("apply", "-y", "--accept-new-host-keys")).mustSucceed();
 
         assertNodesAreTheInstances(OLD);
         assertThat(aws.instances("pool1"))

@@ -9,8 +9,6 @@ import java.util.UUID;
 
 /** Generates the collectors' output for a simulated host. */
 final class Observation {
-    private static final String ETCD = "3.5.24-0";
-
     private final SimulatedHost host;
     private final HostModel model;
     private final Map<String, String> asked;
@@ -104,7 +102,9 @@ final class Observation {
             say("cluster.server", model.server(membership));
             model.staticPods().forEach(pod -> {
                 say("cluster.staticPod", pod);
-                say("component." + pod, pod.equals("etcd") ? ETCD : model.controlPlaneVersion());
+                say(
+                        "component." + pod,
+                        pod.equals("etcd") ? SimulatedEtcd.imageTag(model) : model.controlPlaneVersion());
             });
             if (!model.unfinished().isEmpty()) {
                 say("upgrade.unfinished", model.unfinished());

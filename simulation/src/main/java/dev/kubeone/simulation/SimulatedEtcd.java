@@ -1,5 +1,6 @@
 package dev.kubeone.simulation;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
 import java.util.stream.Collectors;
 
 /** Generates the output of {@code etcd/report/report.sh} for a simulated host. A simulated etcd is never full. */
@@ -23,7 +24,7 @@ final class SimulatedEtcd {
         return """
                 etcd.name=%s
                 etcd.free=20000000000
-                etcd.status={"header":{"cluster_id":"%s","member_id":"%s","revision":"%d"},"version":"3.5.24",\
+                etcd.status={"header":{"cluster_id":"%s","member_id":"%s","revision":"%d"},"version":"%s",\
                 "dbSize":"4194304","dbSizeInUse":"4194304","leader":"%s","raftIndex":"%4$d","raftTerm":"2"}
                 etcd.members={"members":[%s]}
                 etcd.health={"health":"true"}
@@ -33,8 +34,19 @@ final class SimulatedEtcd {
                         id(own.cluster()),
                         id(name),
                         1000 + cluster.record().objects().size(),
+                        imageTag(model).replaceFirst("-.*", ""),
                         id(nodes.get(0)),
                         members);
+    }
+
+    /** Returns the tag that kubeadm uses for the host's version. */
+    static String imageTag(HostModel model) {
+        var version = model.controlPlaneVersion();
+        return KubernetesReleases.bundled()
+                .of(version)
+                .orElseThrow()
+                .imageTagsOf(version)
+                .etcd();
     }
 
     private static String id(String name) {

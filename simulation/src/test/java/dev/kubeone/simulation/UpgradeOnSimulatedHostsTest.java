@@ -51,6 +51,17 @@ class UpgradeOnSimulatedHostsTest {
     }
 
     @Test
+    void aSimulatedClusterHasTheEtcdOfItsRelease(@TempDir Path other) {
+        var harness = new StepHarness(other);
+        var cluster = ExampleCluster.named("demo", "1.35.4", 1);
+        harness.runAll(cluster, harness.plan(RunKind.INSTALL, cluster, RunOptions.NONE));
+
+        assertThat(harness.plan(RunKind.UPGRADE, ExampleCluster.named("demo", "1.36.3", 1), RunOptions.NONE)
+                        .warnings())
+                .noneMatch(warning -> warning.contains("etcd"));
+    }
+
+    @Test
     void afterAllStepsOfAnUpgradeEverythingHasTheVersionAndThereIsNothingLeftToDo() {
         var plan = plan(RunKind.UPGRADE, after);
         assertThat(plan.blockers()).isEmpty();

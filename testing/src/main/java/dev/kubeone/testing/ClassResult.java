@@ -9,7 +9,8 @@ package dev.kubeone.testing;
  * @param errors the tests that threw another exception
  * @param omitted the skipped tests; a class that was skipped as a whole counts as one
  */
-record ClassResult(String name, long wallMs, long cpuMs, String skipped, int passed, int failed, int errors, int omitted) {
+record ClassResult(
+        String name, long wallMs, long cpuMs, String skipped, int passed, int failed, int errors, int omitted) {
     static ClassResult parse(String line) {
         var fields = line.split("\t");
         return new ClassResult(
@@ -18,7 +19,9 @@ record ClassResult(String name, long wallMs, long cpuMs, String skipped, int pas
                 Long.parseLong(fields[2]),
                 fields[3],
                 Integer.parseInt(fields[4]),
-                Integer.parseInt(fields[5]), Integer.parseInt(fields[6]), Integer.parseInt(fields[7]));
+                Integer.parseInt(fields[5]),
+                Integer.parseInt(fields[6]),
+                Integer.parseInt(fields[7]));
     }
 
     String line() {

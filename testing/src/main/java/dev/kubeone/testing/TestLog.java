@@ -46,7 +46,7 @@ public final class TestLog implements TestExecutionListener {
             append(new ClassResult(simpleName(test), 0, 0, reason, 0, 0, 0, 1));
         } else {
             owner.skipped = reason;
-owner.omitted++;
+            owner.omitted++;
         }
     }
 
@@ -59,7 +59,9 @@ owner.omitted++;
         if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
             owner.skipped = result.getThrowable().map(Throwable::getMessage).orElse("no reason given");
             owner.omitted++;
-        } else if (result.getThrowable().filter(AssertionError.class::isInstance).isPresent()) {
+        } else if (result.getThrowable()
+                .filter(AssertionError.class::isInstance)
+                .isPresent()) {
             owner.failed++;
         } else if (result.getStatus() == TestExecutionResult.Status.FAILED) {
             owner.errors++;
@@ -70,7 +72,15 @@ owner.omitted++;
             charge();
             running.remove(className(test));
             var wallMs = (System.nanoTime() - owner.beganNanos) / 1_000_000;
-            append(new ClassResult(simpleName(test), wallMs, owner.cpuMs, owner.skipped, owner.passed, owner.failed, owner.errors, owner.omitted));
+            append(new ClassResult(
+                    simpleName(test),
+                    wallMs,
+                    owner.cpuMs,
+                    owner.skipped,
+                    owner.passed,
+                    owner.failed,
+                    owner.errors,
+                    owner.omitted));
         }
     }
 

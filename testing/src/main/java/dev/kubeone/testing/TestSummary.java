@@ -40,7 +40,8 @@ public final class TestSummary {
                 Skipped in whole or in part:
                 %stesting/target/tests.tsv lists every class. To run the skipped ones, run .ci/run as root on Debian.
 
-                """.formatted(passed + failed + errors + omitted, failed, errors, omitted, slowest(results), skipped(results));
+                """.formatted(
+                passed + failed + errors + omitted, failed, errors, omitted, slowest(results), skipped(results));
     }
 
     private static String slowest(List<ClassResult> results) {

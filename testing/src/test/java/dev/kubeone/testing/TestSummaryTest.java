@@ -10,7 +10,8 @@ class TestSummaryTest {
     void listsTheSlowestFirstAndGroupsSkippedClassesByReason() {
         var results = Stream.of(
                         new ClassResult("FastTest", 2_000, 1_000, "", 5, 1, 2, 0),
-                        new ClassResult("SlowIT", 90_000, 31_000, "Assumption failed: SKIPPED: needs\nsshd", 2, 0, 0, 3),
+                        new ClassResult(
+                                "SlowIT", 90_000, 31_000, "Assumption failed: SKIPPED: needs\nsshd", 2, 0, 0, 3),
                         new ClassResult(
                                 "OtherIT", 0, 0, "Environment variable [X] does not exist ==> needs sshd", 0, 0, 0, 1))
                 .flatMap(result -> result.line().lines())

@@ -2,10 +2,13 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.client.dialogue.PlanDialogue;
 import dev.kubeone.client.run.Kubeconfigs;
+import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.workflows.contract.StartCommand;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,6 +25,9 @@ import picocli.CommandLine.ParentCommand;
         },
         footer = {"", "Example:", "  kubeone-client drift prod -o json"})
 final class DriftCommand implements Callable<Integer> {
+    /** For the hints about a cluster whose latest run does not name its manifest. */
+    private static final StartCommand ANY_MANIFEST = new StartCommand(false, List.of("drift"), List.of("-m", "FILE"));
+
     @ParentCommand
     private RootCommand root;
 
@@ -48,8 +54,11 @@ final class DriftCommand implements Callable<Integer> {
         var file = name.isEmpty() ? manifest.load(root.console()) : null;
         try (var server = root.connect(Purpose.WORK)) {
             var who = root.console().who();
+            var screen = output.screen(root);
             RunRequest request;
             if (file == null) {
+                var started = new Runs(server).latest(name).command();
+                screen = screen.about(started.manifest().isEmpty() ? ANY_MANIFEST : started);
                 var latest = new Kubeconfigs(server).requestOf(name);
                 request = new RunRequest(latest.manifest(), latest.files(), false, true, who, RunOptions.NONE);
             } else {
@@ -57,7 +66,7 @@ final class DriftCommand implements Callable<Integer> {
                 request = new RunRequest(sealed.manifest(), sealed.files(), false, true, who, RunOptions.NONE);
             }
             hostKeys.confirm(request.manifest(), server, root.console());
-            return new PlanDialogue(RunKind.RECONCILE, output.screen(root)).run(request, server);
+            return new PlanDialogue(RunKind.RECONCILE, screen).run(request, server);
         }
     }
 }

@@ -67,6 +67,19 @@ final class FleetCommand extends GroupCommand {
     }
 
     @Command(
+            name = "validate",
+            description = {"Validate a fleet file and its manifests.", "Does not contact any server or host."},
+            footer = {"", "Example:", "  kubeone-client fleet validate -f fleet.yaml"})
+    int validate(@Mixin FleetOption file) {
+        var loaded = file.load(root().console());
+        root().console()
+                .out()
+                .println("fleet " + loaded.fleet().name() + " is valid: "
+                        + Count.of(loaded.clusters().size(), "cluster"));
+        return 0;
+    }
+
+    @Command(
             name = "status",
             description = {
                 "Show the version, health, drift, certificates, backups and open run of every cluster.",

@@ -32,7 +32,11 @@ final class KubeOneCommands {
             KubeOneVersionCommand::new));
 
     /** {@code kubeone-client} accepts these too, but does not list them. */
-    private static final Set<String> SHARED = Set.of("document", "migrate", "reset");
+    private static final Set<String> SHARED = Set.of("document", "install", "migrate", "reset", "upgrade");
+
+    /** There, these prompt like its other commands. */
+    private static final Map<String, Supplier<Object>> OF_CLIENT =
+            Map.of("install", StartInstallCommand::new, "upgrade", StartUpgradeCommand::new);
 
     /** Command lines that run no command. */
     private static final Set<String> ROOT_ONLY = Set.of("--help", "-h", "help", "--version", "-V");
@@ -63,7 +67,8 @@ final class KubeOneCommands {
         }
         ALL.forEach((name, command) -> {
             if (own.contains(name) && (all || given.contains(name))) {
-                root.addSubcommand(renamed(new CommandLine(command.get()), name));
+                var chosen = dialect == Dialect.CLIENT ? OF_CLIENT.getOrDefault(name, command) : command;
+                root.addSubcommand(renamed(new CommandLine(chosen.get()), name));
             }
         });
     }

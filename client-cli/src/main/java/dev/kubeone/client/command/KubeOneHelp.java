@@ -12,7 +12,6 @@ final class KubeOneHelp {
     private KubeOneHelp() {}
 
     static void install(CommandLine command) {
-        replaceInExamples(command, "start-install", command.getParent() == null ? "apply" : "start-install");
         replaceInExamples(command, Dialect.CLIENT.executable(), Dialect.KUBEONE.executable());
         var spec = command.getCommandSpec();
         var defaults = KubeOneDefaults.of(spec, false);

@@ -35,7 +35,7 @@ final class ListCommand implements Callable<Integer> {
                     .toList();
             var lines = new ArrayList<>(
                     runs.isEmpty()
-                            ? List.of("No clusters found. To create one, run: kubeone-client start-install")
+                            ? List.of("No clusters found. To create one, run: kubeone-client apply")
                             : HistoryText.table(runs, "CLUSTER", screen.nowMs()));
             clusters.stream()
                     .filter(cluster -> !cluster.attention().isEmpty())

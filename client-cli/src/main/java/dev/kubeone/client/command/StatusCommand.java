@@ -132,7 +132,7 @@ final class StatusCommand implements Callable<Integer> {
         screen().answer(
                         documents,
                         lines.isEmpty()
-                                ? List.of("No clusters found. To create one, run: kubeone-client start-install")
+                                ? List.of("No clusters found. To create one, run: kubeone-client apply")
                                 : lines);
         return 0;
     }

@@ -20,6 +20,8 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Starts a run that changes a cluster, shows its plan, prompts for approval and follows the run. */
 public final class RunDialogue {
@@ -28,6 +30,9 @@ public final class RunDialogue {
     private final boolean approved;
     private final boolean detach;
     private final RunOptions options;
+    /** A plan that has changed is shown again, but its warnings are not. */
+    private final Set<String> warned = new HashSet<>();
+
     private String approvedHash = "";
     private boolean yesSuffices;
     private boolean leavesCluster = true;
@@ -219,7 +224,8 @@ public final class RunDialogue {
 
     private void showPlan(Runs runs, TemporalRun run, RunFollower follow) {
         run.plan().ifPresent(plan -> {
-            screen.say(PlanText.lines(plan, screen.ink(), screen.all()));
+            var unseen = plan.warnings().stream().filter(warned::add).toList();
+            screen.say(PlanText.lines(plan.toBuilder().warnings(unseen).build(), screen.ink(), screen.all()));
             follow.planShown(plan);
             if (!plan.nothingToDo()) {
                 Forecast.by(runs.earlier(plan.cluster())).whole(plan).ifPresent(screen::say);

@@ -1,5 +1,6 @@
 package dev.kubeone.client.scaffold;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.manifests.terraform.TerraformFile;
@@ -27,7 +28,7 @@ final class ManifestScaffold {
             %s
             clusterNetwork:
               cni:
-                flannel: {}      # or canal: {}, which supports network policies
+                canal: {}
 
             addons:
               path: ./addons
@@ -119,6 +120,11 @@ final class ManifestScaffold {
         var reading = ManifestReader.of(of(options)).named(FILE).over(outputs).read();
         if (reading.good() && !reading.manifest().name().equals(options.cluster())) {
             return List.of("\"" + options.cluster() + "\" is not a valid cluster name");
+        }
+        if (reading.good() && KubernetesReleases.bundled().isUpgradeOnly(options.version())) {
+            return List.of(
+                    "Kubernetes " + options.version() + " can be upgraded but not installed; use a version such as "
+                            + KubernetesReleases.bundled().defaultVersion());
         }
         if (reading.problems().stream().anyMatch(problem -> problem.path().isEmpty())) {
             return List.of("\"" + options.cluster() + "\" is not a valid cluster name, or \"" + options.version()

@@ -51,8 +51,13 @@ final class TerraformExample {
                 files.put(file.getFileName().toString(), Files.readString(file));
             }
         }
-        // Remove links to documentation pages, which are not copied.
-        files.computeIfPresent("README.md", (name, text) -> text.replaceAll("\\[([^\\]]+)]\\(\\.\\./[^)]*\\)", "$1"));
+        // The documentation is not copied, so a link becomes the page's path.
+        files.computeIfPresent(
+                "README.md",
+                (name, text) -> text.replaceAll(
+                                "\\[([^\\]]+)]\\((?:\\.\\./){3}([^)#]*)[^)]*\\)",
+                                "\"$1\" (`docs/$2` of KubeOne on Temporal)")
+                        .replaceAll("\\[([^\\]]+)]\\(\\.\\./[^)]*\\)", "$1"));
         return Collections.unmodifiableMap(files);
     }
 

@@ -108,6 +108,12 @@ public final class RolloutText {
             lines.add("To roll out the remaining clusters:");
         }
         status.commands().forEach(command -> lines.add("  " + command));
+        if (status.state() == RunState.NEEDS_ATTENTION
+                && status.clusters().stream().anyMatch(cluster -> cluster.state() == State.FAILED)) {
+            lines.add("A rollout keeps the manifests that it started with. To use an edited one:");
+            lines.add("  kubeone-client fleet cancel " + status.fleet());
+            lines.add("  kubeone-client fleet " + status.kind().verb() + " -f FILE");
+        }
         return lines;
     }
 }

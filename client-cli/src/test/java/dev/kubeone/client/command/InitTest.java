@@ -57,7 +57,9 @@ final class InitTest {
         assertThat(out()).contains("wrote " + folder.resolve("new/kubeone.yaml"), "kubeone-client validate");
 
         assertThat(run("", "validate", "-m", "new/kubeone.yaml")).as(err()).isZero();
-        assertThat(folder.resolve("new/kubeone.yaml")).content().contains("name: blue", "  " + provider + ": {");
+        assertThat(folder.resolve("new/kubeone.yaml"))
+                .content()
+                .contains("name: blue", "  " + provider + ": {", "canal: {}");
         assertThat(folder.resolve("new/main.tf")).doesNotExist();
     }
 
@@ -70,7 +72,10 @@ final class InitTest {
             for (var file : files.filter(Files::isRegularFile).toList()) {
                 var written = folder.resolve("new").resolve(file.getFileName());
                 if (file.endsWith("README.md")) {
-                    assertThat(written).content().contains("terraform apply").doesNotContain("](../");
+                    assertThat(written)
+                            .content()
+                            .contains("terraform apply", "`docs/guides/terraform.md`")
+                            .doesNotContain("](../");
                 } else {
                     assertThat(written).hasSameTextualContentAs(file);
                 }
@@ -91,6 +96,24 @@ final class InitTest {
         assertThat(folder.resolve("kubeone.yaml"))
                 .content()
                 .contains("kubernetes: " + KubernetesReleases.bundled().defaultVersion() + "\n");
+    }
+
+    @Test
+    void aVersionThatCannotBeInstalledIsRefused() {
+        assertThat(run("", "init", "--provider", "none", "--kubernetes-version", "1.31.4"))
+                .isEqualTo(2);
+
+        assertThat(err()).contains("1.31.4 can be upgraded but not installed");
+    }
+
+    @Test
+    void aFleetFileHasItsOwnValidation() {
+        var fleet = EXAMPLES.resolveSibling("fleet/fleet.yaml").toAbsolutePath().toString();
+
+        assertThat(run("", "validate", "-m", fleet)).isNotZero();
+        assertThat(out()).contains("fleet validate -f");
+        assertThat(run("", "fleet", "validate", "-f", fleet)).as(err()).isZero();
+        assertThat(out()).contains("fleet shops is valid: 3 clusters");
     }
 
     @Test

@@ -115,8 +115,10 @@ final class KubeOneRunsTest extends KubeOneCase {
         assertThat(kubeone("kubeconfig config.yaml")).isZero();
         assertThat(out()).isEqualTo(ScriptedCluster.SECRET);
 
-        assertThat(client("install")).isEqualTo(2);
-        assertThat(err()).contains("start-install");
+        assertThat(client("install --help")).isZero();
+        assertThat(out()).contains("kubeone-client install", "prompts for approval");
+        assertThat(client("upgrade --help")).isZero();
+        assertThat(out()).contains("--approve-each");
     }
 
     @Test

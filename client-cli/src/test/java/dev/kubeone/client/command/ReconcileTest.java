@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
 import dev.kubeone.model.plan.DriftKind;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,21 @@ final class ReconcileTest extends CommandCase {
         assertThat(cluster.remembered).containsExactly(List.of("w-1/SetNodeMetadata"));
 
         assertThat(run("drift", "prod")).isEqualTo(25);
+    }
+
+    @Test
+    void hintsAboutANamedClusterHaveTheManifestOfItsLatestRun() throws IOException {
+        Files.move(folder.resolve("kubeone.yaml"), folder.resolve("my prod.yaml"));
+        cluster.plans(Samples.drift());
+        assertThat(run("reconcile", "-y", "--fix", "none", "-m", "my prod.yaml"))
+                .isEqualTo(25);
+        cluster.plans(Samples.drift().toBuilder()
+                .warnings(List.of("run kubeone-client start-upgrade"))
+                .build());
+
+        assertThat(run("drift", "prod")).isEqualTo(25);
+
+        assertThat(out()).contains("kubeone-client start-upgrade -m 'my prod.yaml'");
     }
 
     @Test

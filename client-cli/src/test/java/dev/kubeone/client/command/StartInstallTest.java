@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.Samples;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests install planning, approval, execution and concurrent clients. */
@@ -100,6 +101,21 @@ final class StartInstallTest extends CommandCase {
 
         assertThat(out()).contains("The hosts have changed since the plan was shown:");
         assertThat(cluster.ran).containsExactly("KubeadmInit");
+    }
+
+    @Test
+    void aWarningIsPrintedOnceAlthoughThePlanChanges() {
+        var first =
+                Samples.plan().toBuilder().warnings(List.of("an old kernel")).build();
+        var changed = Samples.changed().toBuilder()
+                .warnings(List.of("an old kernel", "a full disk"))
+                .build();
+        cluster.plans(first, changed, changed, Samples.nothingToDo());
+        answer("yes\nyes\n");
+
+        assertThat(run("install")).isZero();
+
+        assertThat(out()).containsOnlyOnce("an old kernel").contains("  - a full disk");
     }
 
     @Test

@@ -80,7 +80,9 @@ public final class Rollout {
                             what,
                             "",
                             "the fleet has an open rollout",
-                            "kubeone-client fleet watch " + request.name()),
+                            "follow it with kubeone-client fleet watch " + request.name()
+                                    + "; to use edited manifests, first run kubeone-client fleet cancel "
+                                    + request.name()),
                     open);
         }
     }

@@ -11,12 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Parses a credentials file, which is a flat YAML mapping of names to strings. Error messages never include values. */
+/** Parses a credentials file: a flat YAML mapping of names to strings, or shell assignments. Error messages never include values. */
 public final class CredentialsFile {
     /** Addon parameters keyed by addon name, as a YAML string. */
     public static final String ADDON_PARAMETERS = "addonParams";
@@ -24,10 +28,37 @@ public final class CredentialsFile {
     /** Additional values for addon templates, as a YAML string. */
     public static final String CUSTOM = "customSecrets";
 
+    /** A value that a shell would expand or unescape does not match. */
+    private static final Pattern ASSIGNMENT = Pattern.compile(
+            "(?:export +)?([A-Za-z_]\\w*)=(?:'([^']*)'|\"([^\"$`\\\\]*)\"|([\\w./:=@%+,-]*))(?:\\s+#.*)?");
+
     private CredentialsFile() {}
 
     /** Returns the values by name, or empty after reporting errors to {@code diagnostics}. */
     public static Optional<Map<String, String>> read(String text, Diagnostics diagnostics) {
+        return assignments(text).or(() -> yaml(text, diagnostics));
+    }
+
+    /** As in a shell, the last assignment of a name counts. */
+    private static Optional<Map<String, String>> assignments(String text) {
+        var lines = text.lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(ASSIGNMENT::matcher)
+                .toList();
+        if (!lines.stream().allMatch(Matcher::matches)) {
+            return Optional.empty();
+        }
+        Map<String, String> values = new TreeMap<>();
+        lines.forEach(line -> values.put(
+                line.group(1),
+                Stream.of(2, 3, 4)
+                        .flatMap(group -> Stream.ofNullable(line.group(group)))
+                        .collect(Collectors.joining())));
+        return Optional.of(values);
+    }
+
+    private static Optional<Map<String, String>> yaml(String text, Diagnostics diagnostics) {
         Diagnostics parsing = new Diagnostics();
         Optional<Node> root = YamlTree.parse(text, parsing);
         if (root.map(Scalars::isNull)

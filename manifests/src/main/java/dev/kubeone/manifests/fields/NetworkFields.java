@@ -104,7 +104,7 @@ final class NetworkFields {
     static final Field<Cni> CNI_FIELD = Field.of(
                     "cni", CniFields.SHAPE, "CNI plugin. If the field is present, exactly one plugin must be set.")
             .or(new Cni(new Cni.Canal(null), null, null, null, null), "canal: {}")
-            .like("{flannel: {}}");
+            .like("{canal: {}}");
     static final Field<KubeProxy> KUBE_PROXY_FIELD = Field.of("kubeProxy", KUBE_PROXY, "kube-proxy settings.");
     static final Field<String> IP_FAMILY = Field.of(
                     "ipFamily", FAMILIES, "IP families of pods and Services. The first one is the primary family.")

@@ -136,9 +136,22 @@ class CredentialsTest {
     }
 
     @Test
+    void readsShellAssignments() {
+        var text = "# tokens\r\nA=abc=\r\nexport B=\"a b\" # note\nC='$x: y'\nD=\n";
+
+        assertThat(CredentialsFile.read(text, new Diagnostics()))
+                .hasValue(Map.of("A", "abc=", "B", "a b", "C", "$x: y", "D", ""));
+    }
+
+    @Test
     void reportsInvalidFileWithoutValues() {
         for (String text : new String[] {
-            "A: {b: hunter2}\n", "- hunter2\n", "A: 'hunter2\n", "A: hunter2\nA: hunter2\n", "A: hunter2: b\n"
+            "A: {b: hunter2}\n",
+            "- hunter2\n",
+            "A: 'hunter2\n",
+            "A: hunter2\nA: hunter2\n",
+            "A: hunter2: b\n",
+            "A=\"$hunter2\"\n"
         }) {
             Diagnostics diagnostics = new Diagnostics();
             assertThat(CredentialsFile.read(text, diagnostics)).as(text).isEmpty();

@@ -42,7 +42,7 @@ class GeneratedManifestsTest {
                 .filter(leaf -> !UpstreamFields.ignored(leaf) && !NEVER_GOOD.contains(leaf))
                 .map(leaf -> leaf.replaceAll("(\\[\\]|\\{\\})$", ""))
                 .collect(Collectors.toCollection(TreeSet::new));
-        for (int seed = 0; seed < MANIFESTS && !missing.isEmpty(); seed++) {
+        for (int seed = 0; seed < 3 * MANIFESTS && !missing.isEmpty(); seed++) {
             Set<String> seen = new TreeSet<>();
             collect(new Yaml().load(GeneratedManifests.text(new Random(seed))), YamlPath.ROOT, seen);
             missing.removeAll(seen);

@@ -19,7 +19,9 @@ final class Ipv6Text {
         if (gap < 0) {
             return address(groups(text), new String[0], false);
         }
-        return address(groups(text.substring(0, gap)), groups(text.substring(gap + 2)), true);
+        var head = text.substring(0, gap);
+        // A dotted quad is valid only at the end.
+        return head.contains(".") ? Optional.empty() : address(groups(head), groups(text.substring(gap + 2)), true);
     }
 
     private static String[] groups(String text) {

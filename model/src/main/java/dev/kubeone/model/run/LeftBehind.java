@@ -19,13 +19,15 @@ public record LeftBehind(Kind kind, List<String> hosts, String what, String next
 
     private static final Set<String> REMOVALS = Set.of("ResetHost", "RemoveNode");
     private static final Set<String> UPGRADES = Set.of("KubeadmUpgradeApply", "KubeadmUpgradeNode", "UpgradeKubelet");
+    private static final Set<String> MAINTENANCE = Set.of("DrainNode", "InstallUpdates", "RebootHost");
     private static final String UPGRADE = "kubeone-client start-upgrade" + AS_STARTED;
 
     public enum Kind {
         STOPPED_CONTROL_PLANE,
         MIXED_VERSIONS,
         CORDONED,
-        UNFINISHED_REMOVAL
+        UNFINISHED_REMOVAL,
+        REMAINING_HOSTS
     }
 
     public LeftBehind {
@@ -39,7 +41,12 @@ public record LeftBehind(Kind kind, List<String> hosts, String what, String next
 
     /** @param steps in the order of the plan */
     static List<LeftBehind> of(RunKind run, List<StepStatus> steps) {
-        return Stream.of(stopped(run, steps), mixedVersions(steps), cordoned(steps), removal(run, steps))
+        return Stream.of(
+                        stopped(run, steps),
+                        mixedVersions(steps),
+                        cordoned(steps),
+                        removal(run, steps),
+                        remaining(run, steps))
                 .filter(left -> !left.hosts().isEmpty())
                 .toList();
     }
@@ -97,6 +104,24 @@ public record LeftBehind(Kind kind, List<String> hosts, String what, String next
                 begun ? hosts : List.of(),
                 "the removal has not finished, so the node may be cordoned or partly reset",
                 (run.removesCluster() ? "kubeone-client start-reset" : "kubeone-client apply") + AS_STARTED);
+    }
+
+    private static LeftBehind remaining(RunKind run, List<StepStatus> steps) {
+        var begun = steps.stream()
+                .filter(step -> MAINTENANCE.contains(step.name()) && step.startedAtMs() > 0)
+                .map(StepStatus::host)
+                .toList();
+        var hosts = unfinished(MAINTENANCE, steps).stream()
+                .filter(host -> !begun.contains(host))
+                .toList();
+        var patches = steps.stream().anyMatch(step -> step.name().equals("InstallUpdates"));
+        return new LeftBehind(
+                Kind.REMAINING_HOSTS,
+                run.maintainsHosts() && !begun.isEmpty() ? hosts : List.of(),
+                "the host has not been " + (patches ? "patched" : "rebooted"),
+                patches
+                        ? "kubeone-client patch" + AS_STARTED
+                        : "kubeone-client reboot --hosts " + String.join(",", hosts) + " -m FILE");
     }
 
     /** Returns the hosts on which the first step has started, and the next planned second step has not succeeded. */

@@ -13,7 +13,7 @@ class LeftBehindTest {
     /** A step with + has succeeded, one with ! has only started, and the others have not started. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            REBOOT  | a/DrainNode+ a/RebootHost+ a/UncordonNode+ b/DrainNode b/UncordonNode | ''
+            REBOOT  | a/DrainNode+ a/RebootHost+ a/UncordonNode+ b/DrainNode b/UncordonNode | REMAINING_HOSTS [b] reboot --hosts b
             REBOOT  | a/DrainNode! a/RebootHost a/UncordonNode+                   | ''
             REBOOT  | a/DrainNode+ a/RebootHost+ a/UncordonNode!                  | CORDONED [a] reboot --if-required --hosts a
             PATCH   | a/DrainNode+ a/InstallUpdates! a/UncordonNode               | CORDONED [a] patch

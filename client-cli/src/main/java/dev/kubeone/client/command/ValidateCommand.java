@@ -63,6 +63,9 @@ final class ValidateCommand implements Callable<Integer> {
     private List<String> lines(ValidationDocument document) {
         var lines = new ArrayList<String>();
         document.problems().forEach(problem -> lines.add(screen().ink().bad("problem: ") + problem.text()));
+        if (document.problems().stream().anyMatch(problem -> problem.text().endsWith("got \"KubeOneFleet\""))) {
+            lines.add("To check a fleet file, run: kubeone-client fleet validate -f FILE");
+        }
         document.warnings().forEach(warning -> lines.add(screen().ink().attention("warning: ") + warning));
         lines.add(
                 document.valid()

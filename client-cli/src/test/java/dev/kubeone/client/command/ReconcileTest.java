@@ -39,16 +39,16 @@ final class ReconcileTest extends CommandCase {
     @Test
     void hintsAboutANamedClusterHaveTheManifestOfItsLatestRun() throws IOException {
         Files.move(folder.resolve("kubeone.yaml"), folder.resolve("my prod.yaml"));
-        cluster.plans(Samples.drift());
-        assertThat(run("reconcile", "-y", "--fix", "none", "-m", "my prod.yaml"))
-                .isEqualTo(25);
         cluster.plans(Samples.drift().toBuilder()
                 .warnings(List.of("run kubeone-client start-upgrade"))
                 .build());
+        assertThat(run("reconcile", "-y", "--fix", "none", "-m", "my prod.yaml"))
+                .isEqualTo(25);
 
         assertThat(run("drift", "prod")).isEqualTo(25);
 
-        assertThat(out()).contains("kubeone-client start-upgrade -m 'my prod.yaml'");
+        assertThat(out().substring(out().lastIndexOf("Plan for")))
+                .contains("kubeone-client start-upgrade -m 'my prod.yaml'");
     }
 
     @Test

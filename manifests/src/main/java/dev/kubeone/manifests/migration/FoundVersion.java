@@ -59,13 +59,7 @@ final class FoundVersion {
             String message = top.get("kind").isEmpty()
                     ? "is missing"
                     : "expected " + KIND + ", got " + DisplayValue.quoted(kind);
-            throw refusal(
-                    top.get("kind").orElse(top),
-                    "kind",
-                    message,
-                    kind.equals("KubeOneFleet")
-                            ? "Check a fleet file with kubeone-client fleet validate -f FILE"
-                            : "Set kind: " + KIND);
+            throw refusal(top.get("kind").orElse(top), "kind", message, "Set kind: " + KIND);
         }
     }
 

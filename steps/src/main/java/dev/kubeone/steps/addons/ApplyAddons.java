@@ -77,7 +77,7 @@ public final class ApplyAddons implements ClusterStep<AppliedObjects.Inputs> {
         return set -> set.own() && dependsOnRelease(manifest, set.name()) == dependent;
     }
 
-    static boolean dependsOnRelease(KubeOneCluster manifest, String name) {
+    public static boolean dependsOnRelease(KubeOneCluster manifest, String name) {
         return manifest.addons() != null
                 && manifest.addons().addons().stream()
                         .anyMatch(addon ->

@@ -1,7 +1,6 @@
 package dev.kubeone.steps.index;
 
 import dev.kubeone.steps.addons.AddonsExist;
-import dev.kubeone.steps.addons.ObjectsAccepted;
 import dev.kubeone.steps.addons.UserDataPruned;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.cloud.AwsNodeNames;

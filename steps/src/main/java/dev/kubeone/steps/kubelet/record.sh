@@ -13,7 +13,7 @@ kubernetes_files() {
     /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env \
     /etc/systemd/system/{kubelet,containerd}.service \
     /etc/systemd/system/{kubelet,containerd}.service.d/*.conf /usr/lib/systemd/system/{kubelet,containerd}.service.d/*.conf; do
-    if [[ -f $path && $path != */kubeone-proxy.conf ]]; then echo "$path"; fi
+    if [[ -f $path && $path != */@(kubeone-proxy|00-kubeone-limits).conf ]]; then echo "$path"; fi
   done
 }
 

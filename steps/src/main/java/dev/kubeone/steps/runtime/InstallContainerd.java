@@ -94,7 +94,7 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
     public Script script(String variant) {
         return Script.file("runtime/open-files.sh")
                 .then(Script.of(getClass(), variant))
-                .with("runtime/version.sh", "scripts/aside.sh", "kubelet/record.sh");
+                .with("runtime/version.sh", "scripts/aside.sh");
     }
 
     @Override

@@ -17,6 +17,5 @@ if [[ -n $open_files ]]; then
     touch "$KUBEONE_STATE/restart-containerd"
     write_file "$limits" 0644 $'# Written by kubeone.\n[Service]\nLimitNOFILE='"$open_files"$'\n'
   fi
-  record_anew "$limits"
   systemctl daemon-reload
 fi

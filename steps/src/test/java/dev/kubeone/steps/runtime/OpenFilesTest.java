@@ -68,7 +68,7 @@ class OpenFilesTest {
         var output = new ScratchHost(root)
                 .file("/var/lib/kubeone/cluster", "demo")
                 .command("systemctl", "echo " + limit)
-                .tryJob(Script.file("runtime/open-files.sh").with("kubelet/record.sh"), step.inputs());
+                .tryJob(Script.file("runtime/open-files.sh"), step.inputs());
         assertThat(output).endsWith("exit code 0");
     }
 }

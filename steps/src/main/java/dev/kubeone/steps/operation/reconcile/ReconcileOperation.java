@@ -2,13 +2,13 @@ package dev.kubeone.steps.operation.reconcile;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.addons.ObjectsAccepted;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.etcd.data.EtcdVoters;
 import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
+import dev.kubeone.steps.index.ObjectsAccepted;
 import dev.kubeone.steps.losses.LostSettings;
 import dev.kubeone.steps.losses.NewerComponents;
 import dev.kubeone.steps.nodes.RenamedHosts;

@@ -1,4 +1,4 @@
-package dev.kubeone.steps.addons;
+package dev.kubeone.steps.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,8 @@
-package dev.kubeone.steps.addons;
+package dev.kubeone.steps.index;
 
 import dev.kubeone.model.facts.RefusedObject;
 import dev.kubeone.model.plan.Blocker;
+import dev.kubeone.steps.addons.ApplyAddons;
 import dev.kubeone.steps.helm.ApplyHelmRelease;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;

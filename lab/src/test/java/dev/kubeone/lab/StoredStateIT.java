@@ -21,15 +21,8 @@ class StoredStateIT {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({
-        "6803070, false, 10, DRIFT_FOUND",
-        "2f2b66ef, true, 0, NOTHING_TO_DO",
-        "c6061f34, true, 0, NOTHING_TO_DO",
-        "411cd5c2, true, 0, NOTHING_TO_DO",
-        "9264df33, true, 0, NOTHING_TO_DO"
-    })
-    void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed, int code, String firing)
-            throws IOException {
+    @CsvSource({"6803070, false", "2f2b66ef, true", "c6061f34, true", "411cd5c2, true", "9264df33, true"})
+    void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed) throws IOException {
         var archive = Checkout.ROOT.resolve("lab/src/test/resources/stored-state/" + release + ".tar.gz");
         Program.run(Map.of(), "tar", "-C", directory.toString(), "-xzf", archive.toString())
                 .mustSucceed();
@@ -52,8 +45,8 @@ class StoredStateIT {
             if (!signed) {
                 local.client("sign", "-y").mustSucceed();
             }
-            continueUpgrade(local, code);
-            fireSchedule(local, firing);
+            continueUpgrade(local);
+            fireSchedule(local);
 
             local.client("apply", "-y").mustSucceed();
             local.client("drift", "prod").mustSucceed();
@@ -61,7 +54,7 @@ class StoredStateIT {
         }
     }
 
-    private static void continueUpgrade(LocalClient local, int code) throws IOException {
+    private static void continueUpgrade(LocalClient local) throws IOException {
         local.client("retry", "prod").mustSucceed();
         var watched = local.client("watch", "prod");
 
@@ -69,10 +62,11 @@ class StoredStateIT {
         assertThat(steps.findValuesAsText("name")).contains("KubeadmUpgradeApply");
         assertThat(steps.findValuesAsText("state")).as(watched.output()).containsOnly("DONE");
         // The stored plan lacks what this release adds to hosts, which the final observation reports.
-        assertThat(watched.code()).as(watched.output()).isEqualTo(code);
+        assertThat(watched.code()).as(watched.output()).isEqualTo(10);
+        assertThat(watched.output()).contains("the cluster still differs from the manifest");
     }
 
-    private static void fireSchedule(LocalClient local, String expected) {
+    private static void fireSchedule(LocalClient local) {
         local.client("schedule", "trigger", "prod").mustSucceed();
         var outcome = SimulatedSite.patiently("the schedule's run to finish")
                 .until(
@@ -80,7 +74,7 @@ class StoredStateIT {
                                 .at("/lastFiring/outcome")
                                 .asText(),
                         text -> !text.isEmpty() && !text.equals("RUNNING"));
-        assertThat(outcome).isEqualTo(expected);
+        assertThat(outcome).isEqualTo("DRIFT_FOUND");
     }
 
     @Test

@@ -7,6 +7,11 @@ import java.util.function.Supplier;
 
 /** A probe that times out is unknown, and a repair needs direct evidence. */
 final class MisleadProbes extends Scenario {
+    /** kube-proxy rewrites the chain when it learns that the probe's Service is gone, which can be after the first flush. */
+    private static final String FLUSH = """
+            timeout 30 sh -c 'while iptables -t nat -S KUBE-SERVICES | grep -q -e ^-A; do iptables -t nat -F KUBE-SERVICES; sleep 3; done'
+            """;
+
     @Override
     void run() {
         var worker = hosts.worker(1);
@@ -29,7 +34,7 @@ final class MisleadProbes extends Scenario {
                 .contains("on " + worker + " a pod gets no response", "-A FORWARD -p udp -j REJECT");
         assertThat(kubectl("-n kube-system get pods,services -o name")).doesNotContain("kubeone-probe");
 
-        hosts.onHost(worker, "iptables -t nat -F KUBE-SERVICES");
+        hosts.onHost(worker, FLUSH);
         assertThat(apply()).contains("kube-proxy rules are missing");
         assertThat(hosts.onHost(worker, "iptables -t nat -S KUBE-SERVICES")).contains("10.96.0.1/32");
 

@@ -37,7 +37,7 @@ class ManifestHistoryTest {
             "{features: {nodeLocalDNS: {deploy: false}}, clusterNetwork: {kubeProxy: {skipInstallation: true}, cni: {flannel: null, cilium: {kubeProxyReplacement: strict}}}}";
     private static final String CANAL = "{clusterNetwork: {cni: {flannel: null, canal: {}}}}";
 
-    /** Lab chains check these: they need a provider, a chart repository or real host software, or are one-way by design. */
+    /** These have no case: they need a provider, a chart repository or real host software, or are one-way by design. */
     private static final String ELSEWHERE =
             "cloudProvider\\..*|(machineController|operatingSystemManager)|helmReleases.*"
                     + "|apiEndpoint\\.(host|port|virtualIP)|packageSources.*|addons(\\.deleteData)?|systemPackages";

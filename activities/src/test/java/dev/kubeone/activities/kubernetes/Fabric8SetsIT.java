@@ -168,6 +168,21 @@ class Fabric8SetsIT {
     }
 
     @Test
+    void aNameThatAShellWouldInterpretIsInNoCommand() {
+        var binding = """
+                {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: "shop;admin"},
+                 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: %s}}
+                """;
+        apply("bound", Manifests.parse(binding.formatted("view")));
+
+        assertThat(refused("bound", binding.formatted("edit")))
+                .singleElement()
+                .satisfies(
+                        each -> assertThat(each.immutable()).isTrue(),
+                        each -> assertThat(each.delete()).isEmpty());
+    }
+
+    @Test
     void invalidNewObjectsAreRefusedUnlessTheRunCreatesWhatTheyNeed() {
         var strict = DEFINITION
                 .replace("pump", "valve")

@@ -7,7 +7,7 @@ package dev.kubeone.model.facts;
  * @param object such as "Deployment shop/web"
  * @param reason in the server's words
  * @param immutable whether the server accepts it as a new object, but not as a change of the existing one
- * @param delete the command that deletes the existing object; "" if that does not help, or would delete data
+ * @param delete the command that deletes the existing object; "" if that does not help, or is not safe to run
  */
 public record RefusedObject(String owner, String object, String reason, boolean immutable, String delete) {
     public RefusedObject withReason(String other) {

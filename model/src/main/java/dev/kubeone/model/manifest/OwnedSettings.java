@@ -106,7 +106,7 @@ public final class OwnedSettings {
                 + "|/etc/kubernetes/(admin|super-admin|kubelet|controller-manager|scheduler)\\.conf"
                 + "|/etc/kubernetes/manifests/(etcd|kube-(apiserver|controller-manager|scheduler))\\.yaml"
                 + "|/etc/kubernetes/pki/(ca|sa|apiserver(-etcd-client|-kubelet-client)?|front-proxy-(ca|client))\\.(crt|key|pub)"
-                + "|.*/(10-kubeadm|(zzz-|10-|00-)?kubeone(-proxy|-limits)?)\\.conf");
+                + "|.*/(10-kubeadm|00-kubeone-limits|(zzz-|10-)?kubeone(-proxy)?)\\.conf");
     }
 
     private static Optional<String> find(Map<String, String> patterns, String name) {

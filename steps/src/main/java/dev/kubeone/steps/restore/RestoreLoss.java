@@ -85,9 +85,13 @@ public final class RestoreLoss implements Guard {
         var old = backup.kubernetesVersion();
         var wayBack = KubernetesReleases.bundled().isUpgradeOnly(old)
                 ? old + " cannot be installed again"
-                : "to return to " + old
-                        + ", run kubeone-client start-reset --remove-binaries, set versions.kubernetes to " + old
-                        + " and restore " + (backup.full() ? "this backup" : "a full backup of that version");
+                : backup.full()
+                        ? "to return to " + old
+                                + ", run kubeone-client start-reset --remove-binaries, set versions.kubernetes to "
+                                + old
+                                + " and restore this backup"
+                        : "a return to " + old + " needs a full backup of that version, because this snapshot cannot be"
+                                + " restored after a reset";
         return RestorePoint.inPlace(view).stream()
                 .map(host -> host.facts().components().version("kube-apiserver"))
                 .filter(running -> !running.isEmpty() && !old.isEmpty() && !running.equals(old))

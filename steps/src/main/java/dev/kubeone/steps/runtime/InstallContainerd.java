@@ -23,7 +23,6 @@ import java.util.Optional;
 
 /** Installs and configures containerd, including its registries. */
 public final class InstallContainerd implements HostStep<InstallContainerd.Inputs>, ScriptStep {
-
     /**
      * @param registries the registry names
      * @param registry the configuration of each registry, in the same order

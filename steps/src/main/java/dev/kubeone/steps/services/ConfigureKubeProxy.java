@@ -26,7 +26,7 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
      * Fields are JSON pointers.
      *
      * @param configuration empty if only the record changes
-     * @param removed the recorded fields that the manifest no longer has
+     * @param removed the fields that are in the record, but not in the manifest
      * @param fields the new record; absent if the manifest has none, and in plans of earlier releases
      */
     public record Inputs(Map<String, Object> configuration, Optional<List<String>> removed, Optional<String> fields) {}

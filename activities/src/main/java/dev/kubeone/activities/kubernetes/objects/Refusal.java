@@ -119,6 +119,10 @@ public record Refusal(HasMetadata object, String reason, boolean immutable) {
             return "";
         }
         var metadata = object.getMetadata();
+        // The name of an RBAC object may have characters that a shell interprets.
+        if (!metadata.getName().matches("\\w[\\w.:-]*")) {
+            return "";
+        }
         return "kubectl " + (metadata.getNamespace() == null ? "" : "-n " + metadata.getNamespace() + " ") + "delete "
                 + ApplySet.kind(object).toLowerCase(Locale.ROOT) + " " + metadata.getName()
                 + (object.getKind().equals("StatefulSet") ? " --cascade=orphan" : "");

@@ -211,6 +211,10 @@ class RestorePlanTest {
                 .anyMatch(text -> text.matches(
                         "the cluster stays at Kubernetes 1.34.4.*start-reset.*to 1.33.1 and restore this backup"));
         assertThat(inPlace(point(BACKUP, 900)).warnings()).noneMatch(text -> text.contains("stays at"));
+        assertThat(inPlace(point(older.toBuilder().kind(Backup.Kind.SNAPSHOT).build(), 900))
+                        .warnings())
+                .anyMatch(text -> text.contains("needs a full backup"))
+                .noneMatch(text -> text.contains("start-reset"));
         assertThat(onNewHosts(older).warnings()).noneMatch(text -> text.contains("stays at"));
     }
 

@@ -31,7 +31,7 @@ class ReplaceHostsTest {
     static final RunOptions REMOVE = APPLY.and(new RunKind.ApplyOptions(APPLY.fix(), true));
     private static final KubeOneCluster OLD = ExampleCluster.named("demo", "1.34.4", 2);
     private static final KubeOneCluster NEW = ExampleCluster.replacing(OLD, any -> true);
-    private static final ApiEndpoint VIRTUAL_IP = new ApiEndpoint("192.0.2.100", 8443, List.of(), "192.0.2.100", null);
+    static final ApiEndpoint VIRTUAL_IP = new ApiEndpoint("192.0.2.100", 8443, List.of(), "192.0.2.100", null);
     private static final String UNREACHABLE = "unreachableUntil: " + Long.MAX_VALUE;
 
     @TempDir

@@ -266,12 +266,13 @@ final class StepHarness {
 
     /** Plans with facts that simulated hosts cannot provide. */
     Plan plan(RunKind kind, KubeOneCluster manifest, RunOptions options, Record inspected) {
+        return Planner.plan(kind, view(kind, manifest, options).inspecting(inspected));
+    }
+
+    ClusterView view(RunKind kind, KubeOneCluster manifest, RunOptions options) {
         var desired = new DesiredCluster(
                 manifest, SimulatedServices.of(world).components(), ExampleCluster.addons(), options);
-        return Planner.plan(
-                kind,
-                ClusterView.of(desired, facts(kind, manifest, options), OsCatalog.shipped())
-                        .inspecting(inspected));
+        return ClusterView.of(desired, facts(kind, manifest, options), OsCatalog.shipped());
     }
 
     Plan plan(RunKind kind, KubeOneCluster manifest, RunOptions options) {

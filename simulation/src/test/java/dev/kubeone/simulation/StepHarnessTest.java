@@ -2,7 +2,6 @@ package dev.kubeone.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.KubeletConfig;
 import dev.kubeone.model.messages.RunOptions;
@@ -11,19 +10,8 @@ import dev.kubeone.model.pki.RotationGoal;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.etcd.data.MemberData;
-import dev.kubeone.steps.recover.Survivors;
-import dev.kubeone.steps.restore.EncryptionChoice;
-import dev.kubeone.steps.restore.Identity;
-import dev.kubeone.steps.restore.Lineage;
-import dev.kubeone.steps.restore.RestorePoint;
-import dev.kubeone.steps.snapshots.BareSnapshots;
-import dev.kubeone.steps.snapshots.Snapshot;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,16 +81,17 @@ class StepHarnessTest {
             case RECOVER -> {
                 Stream.of("cp-2", "cp-3").forEach(host -> harness.fault(host, "unreachableUntil: " + Long.MAX_VALUE));
                 var plan = harness.plan(
-                        kind,
-                        OLD,
-                        RunOptions.of(new RunKind.RecoverOptions("cp-1", 1)),
-                        new Survivors(List.of(member(1, false))));
+                        kind, OLD, RunOptions.of(new RunKind.RecoverOptions("cp-1", 1)), ExampleData.survivors());
                 Stream.of("cp-2", "cp-3").forEach(host -> harness.fault(host, "{}"));
                 yield prove(plan, "PrepareSurvivor ReplaceEtcdData");
             }
             case RESTORE ->
                 prove(
-                        harness.plan(kind, OLD, RunOptions.of(new RunKind.RestoreOptions("latest", 1)), restorePoint()),
+                        harness.plan(
+                                kind,
+                                OLD,
+                                RunOptions.of(new RunKind.RestoreOptions("latest", 1)),
+                                ExampleData.restorePoint(harness)),
                         "PrepareRestore ReplaceEtcdData");
         };
     }
@@ -115,27 +104,5 @@ class StepHarnessTest {
     private String prove(Plan plan, String typical) {
         harness.prove(OLD, () -> plan);
         return typical;
-    }
-
-    private static MemberData member(int n, boolean responds) {
-        var state = new MemberData.State("c1", "" + n, responds, 90, 0, Map.of("1", "cp-1", "2", "cp-2", "3", "cp-3"));
-        return new MemberData(
-                "cp-" + n, 0, "cp-" + n, "https://192.0.2.1" + n + ":2380", Optional.of(state), "", List.of());
-    }
-
-    /** Without a member that responds, the run takes no backup first, for which a worker's key is needed. */
-    private RestorePoint restorePoint() {
-        var snapshot = new Snapshot("demo", "s1", "test", "cp-1", "1.33.13", 0, 0, Sha256.hex(""), "", 50, 1);
-        harness.snapshots().keep(snapshot, sink -> {});
-        var identity = new Identity(List.of("uid"), List.of("ca"), List.of("sa"), List.of());
-        return new RestorePoint(
-                new BareSnapshots(harness.snapshots()).find("demo", "s1"),
-                1,
-                Optional.empty(),
-                List.of(member(1, false), member(2, false), member(3, false)),
-                Optional.empty(),
-                new Lineage(identity, Optional.of(identity), true, Optional.empty()),
-                EncryptionChoice.DISABLED,
-                Optional.empty());
     }
 }

@@ -19,6 +19,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
+import dev.kubeone.steps.Golden;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.etcd.EtcdCluster;
 import dev.kubeone.steps.operation.Operations;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,17 @@ class RepairTest {
                 .containsExactly("cp-2/RemoveEtcdMember/a1", "cp-1/RemoveNode/cp-1", "cp-1/JoinControlPlane");
         assertThat(plan(RunKind.INSTALL, false).blockers())
                 .anyMatch(blocker -> blocker.guard().equals("RepairFirst"));
+    }
+
+    @Test
+    void thePlanOfARepairIsUnchanged() {
+        without("cp-3");
+        checks("cp-3", CheckFact.of("etcd.damage", "crc mismatch"));
+
+        var plan = plan(RunKind.APPLY, false);
+
+        var steps = plan.steps().map(step -> step.id() + ": " + step.reason() + "\n");
+        Golden.check("plan-repair.txt", steps.collect(Collectors.joining()) + "whole plan " + plan.hash() + "\n");
     }
 
     @Test

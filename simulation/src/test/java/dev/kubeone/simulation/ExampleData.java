@@ -1,0 +1,68 @@
+package dev.kubeone.simulation;
+
+import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.backup.BackupBuilder;
+import dev.kubeone.model.digest.Sha256;
+import dev.kubeone.steps.etcd.data.MemberData;
+import dev.kubeone.steps.recover.Survivors;
+import dev.kubeone.steps.restore.EncryptionChoice;
+import dev.kubeone.steps.restore.Identity;
+import dev.kubeone.steps.restore.Lineage;
+import dev.kubeone.steps.restore.RestorePoint;
+import dev.kubeone.steps.snapshots.BareSnapshots;
+import dev.kubeone.steps.snapshots.Snapshot;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What a restore and a recovery read from etcd's data, which simulated hosts do not have. */
+final class ExampleData {
+    private static final Identity IDENTITY = new Identity(List.of("uid"), List.of("ca"), List.of("sa"), List.of());
+
+    private ExampleData() {}
+
+    static Survivors survivors() {
+        return new Survivors(List.of(member(1)));
+    }
+
+    /** Without a member that responds, the run takes no backup first, for which a worker's key is needed. */
+    static RestorePoint restorePoint(StepHarness harness) {
+        var snapshot = new Snapshot("demo", "s1", "test", "cp-1", "1.33.13", 0, 0, Sha256.hex(""), "", 50, 1);
+        harness.snapshots().keep(snapshot, sink -> {});
+        var backup = new BareSnapshots(harness.snapshots()).find("demo", "s1");
+        return restorePoint(backup, List.of(member(1), member(2), member(3)), Optional.of(IDENTITY));
+    }
+
+    static RestorePoint restorePointForNewHosts() {
+        var backup = BackupBuilder.builder()
+                .cluster("demo")
+                .name("b1")
+                .kind(Backup.Kind.FULL)
+                .kubernetesVersion("1.33.13")
+                .endpoint("192.0.2.10:6443")
+                .caHash("ca")
+                .revision(50)
+                .encryptionConfig("")
+                .build();
+        return restorePoint(backup, List.of(), Optional.empty());
+    }
+
+    private static RestorePoint restorePoint(Backup backup, List<MemberData> members, Optional<Identity> now) {
+        var lineage = new Lineage(IDENTITY, now, now.isPresent(), Optional.empty());
+        return new RestorePoint(
+                backup,
+                1,
+                Optional.empty(),
+                members,
+                Optional.empty(),
+                lineage,
+                EncryptionChoice.DISABLED,
+                Optional.empty());
+    }
+
+    private static MemberData member(int n) {
+        var state = new MemberData.State("c1", "" + n, false, 90, 0, Map.of("1", "cp-1", "2", "cp-2", "3", "cp-3"));
+        return new MemberData(
+                "cp-" + n, 0, "cp-" + n, "https://192.0.2.1" + n + ":2380", Optional.of(state), "", List.of());
+    }
+}

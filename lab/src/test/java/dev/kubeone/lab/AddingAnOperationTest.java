@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -33,15 +34,25 @@ class AddingAnOperationTest {
     }
 
     @Test
-    void reportsAllMissingPartsOfANewConstant() throws Exception {
-        var missing = build(new Page(Map.of(), Map.of(KIND, page().changed().get(KIND))))
-                .get("missing");
-
-        assertThat(missing.lines())
+    void reportsAWorkflowAndACommandThatAreNotListed() throws Exception {
+        assertThat(build(without("Workflows.java", "Commands.java"))
+                        .get("missing")
+                        .lines())
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("dev.kubeone.steps.operation.audit.AuditOperation"),
-                        line -> assertThat(line).contains("dev.kubeone.workflows.orchestration.AuditWorkflowImpl"),
-                        line -> assertThat(line).contains("StartRunCommand"));
+                        line -> assertThat(line).contains("AuditWorkflow", "Workflows.ALL"),
+                        line -> assertThat(line).contains("AUDIT", "StartRunCommand"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Operations.java", "RunContracts.java"})
+    void theCompilerNamesASwitchWithoutTheNewKind(String file) {
+        assertThatThrownBy(() -> build(without(file))).hasMessageContaining("does not cover all possible input values");
+    }
+
+    private static Page without(String... files) throws IOException {
+        var changed = new HashMap<>(page().changed());
+        changed.keySet().removeIf(path -> Stream.of(files).anyMatch(file -> path.endsWith("/" + file)));
+        return new Page(page().added(), changed);
     }
 
     @Test
@@ -53,7 +64,7 @@ class AddingAnOperationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"guards", "sequence", "completion"})
+    @ValueSource(strings = {"guards", "phases", "completion"})
     void theCompilerNamesAMissingMethod(String method) throws Exception {
         var code =
                 page().added().get(OPERATION).replaceFirst("@Override\\s+(public \\S+) " + method + "\\(", "$1 other(");
@@ -73,12 +84,15 @@ class AddingAnOperationTest {
     }
 
     @Test
-    void itTouchesOnlyItsPackageRunKindItsWorkflowAndItsCommand() throws Exception {
+    void itTouchesOnlyItsOwnClassesAndTheListsOfThem() throws Exception {
         assertThat(Stream.concat(page().added().keySet().stream(), page().changed().keySet().stream())
                         .map(path -> Path.of(path).getFileName().toString()))
                 .containsExactlyInAnyOrder(
                         "AuditOperation.java",
                         "RunKind.java",
+                        "Operations.java",
+                        "RunContracts.java",
+                        "Workflows.java",
                         "AuditWorkflow.java",
                         "AuditWorkflowImpl.java",
                         "AuditCommand.java",
@@ -101,8 +115,10 @@ class AddingAnOperationTest {
             }
         }
 
-        // The version that a rehearsed upgrade starts from, and the heading of a plan.
-        assertThat(branching).containsExactlyInAnyOrder("InitialState.java", "PlanAction.java");
+        // The version that a rehearsed upgrade starts from, the heading of a plan, and two switches without a default.
+        assertThat(branching)
+                .containsExactlyInAnyOrder(
+                        "InitialState.java", "PlanAction.java", "Operations.java", "RunContracts.java");
     }
 
     private Map<String, String> build(Page page) throws Exception {

@@ -113,7 +113,7 @@ class EtcdSpaceIT {
                 "/v3/kv/deleterange",
                 "{\"key\":\"" + base64("live/") + "\",\"range_end\":\"" + base64("live0") + "\"}");
         // A retry resumes at the step that was parked.
-        new FullEtcd().steps().skip(1).forEach(this::run);
+        new FullEtcd().steps().stream().skip(1).forEach(this::run);
         etcd.await(status -> status.health() == Health.HEALTHY);
     }
 
@@ -191,7 +191,7 @@ class EtcdSpaceIT {
     }
 
     private List<StepResult> runSteps() {
-        return new FullEtcd().steps().map(this::run).toList();
+        return new FullEtcd().steps().stream().map(this::run).toList();
     }
 
     /** The services have no Kubernetes API, so a step that uses it fails. */

@@ -28,7 +28,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepServices;

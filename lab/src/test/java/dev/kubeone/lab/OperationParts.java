@@ -8,19 +8,18 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
-import dev.kubeone.steps.operation.Operations;
-import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
-import dev.kubeone.workflows.connection.WorkerSetup;
+import dev.kubeone.steps.planner.Planner;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.orchestration.Workflows;
+import dev.kubeone.workflows.trust.WorkflowTypes;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,16 +34,14 @@ public final class OperationParts implements Function<Path, Map<String, String>>
     public Map<String, String> apply(Path sources) {
         var missing = new ArrayList<String>();
         var found = new TreeMap<String, String>();
-        for (var kind : RunKind.values()) {
-            for (var part :
-                    List.<Consumer<RunKind>>of(Operations::of, WorkerSetup::workflowOf, OperationParts::command)) {
-                try {
-                    part.accept(kind);
-                } catch (IllegalStateException e) {
-                    missing.add(e.getMessage());
-                }
+        for (var type : WorkflowTypes.all()) {
+            if (Workflows.ALL.stream().noneMatch(type.contract()::isAssignableFrom)) {
+                missing.add(type.type() + " needs a class in Workflows.ALL");
             }
         }
+        Stream.of(RunKind.values())
+                .filter(kind -> !hasCommand(kind))
+                .forEach(kind -> missing.add(kind + " needs a StartRunCommand that is registered in Commands"));
         found.put("missing", String.join("\n", missing));
         if (missing.isEmpty()) {
             Names.runKind("AuditWorkflow").ifPresent(kind -> found.putAll(plans(kind)));
@@ -52,7 +49,7 @@ public final class OperationParts implements Function<Path, Map<String, String>>
         return found;
     }
 
-    private static void command(RunKind kind) {
+    private static boolean hasCommand(RunKind kind) {
         try {
             var all = Class.forName("dev.kubeone.client.command.Commands").getDeclaredMethod("all");
             var starts =
@@ -64,13 +61,13 @@ public final class OperationParts implements Function<Path, Map<String, String>>
             for (var command : commands) {
                 if (starts.getDeclaringClass().isInstance(command)
                         && kinds(command, starts).contains(kind)) {
-                    return;
+                    return true;
                 }
             }
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("cannot list the commands", e);
         }
-        throw new IllegalStateException(kind + " needs a StartRunCommand that is registered in Commands");
+        return false;
     }
 
     private static Stream<Object> withSubcommands(Object command) {

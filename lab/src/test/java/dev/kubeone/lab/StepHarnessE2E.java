@@ -8,7 +8,7 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.testing.Tier;
 import java.io.IOException;

@@ -36,7 +36,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.step.StepContext;
 import java.nio.file.Path;
 import java.util.EnumSet;

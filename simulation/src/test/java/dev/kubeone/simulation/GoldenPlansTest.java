@@ -14,7 +14,7 @@ import dev.kubeone.model.pki.RotationGoal;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.planner.Planner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -23,7 +23,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -33,7 +33,7 @@ import dev.kubeone.steps.drain.UncordonNode;
 import dev.kubeone.steps.etcd.SnapshotEtcd;
 import dev.kubeone.steps.kubernetes.Cordon;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.snapshots.Snapshot;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.Step;

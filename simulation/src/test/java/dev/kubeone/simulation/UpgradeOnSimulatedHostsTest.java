@@ -22,7 +22,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.nio.file.Path;
@@ -69,13 +69,12 @@ class UpgradeOnSimulatedHostsTest {
         plan.steps().forEach(step -> names.add(step.name()));
         assertThat(names)
                 .contains("ConfigureRepositories", "RecordFiles")
-                .containsAll(Operations.of(RunKind.UPGRADE)
-                        .sequence()
-                        .steps()
+                .containsAll(Operations.of(RunKind.UPGRADE).phases().steps().stream()
                         .map(Step::name)
-                        .filter(name -> Features.steps().map(Step::name).noneMatch(name::equals))
                         .filter(name ->
-                                !name.matches("FetchUpdates|InstallUpdates|RebootHost|CheckBoot|CheckPodNetwork"))
+                                Features.steps().stream().map(Step::name).noneMatch(name::equals))
+                        .filter(name -> !name.matches(
+                                "FetchUpdates|InstallUpdates|RebootHost|CheckBoot|CheckPodNetwork|RecordCompletion"))
                         .filter(name -> !List.of("FindVersion", "CheckHttp", "CheckJob", "CheckNetworkPolicy")
                                 .contains(name))
                         .toList());

@@ -20,8 +20,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.kubernetes.ClusterApi;
-import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.testing.Analysis;
@@ -202,7 +202,7 @@ class ArchitectureTest {
         var planning = resideInAnyPackage(
                         "..steps.plan",
                         "..steps.operation..",
-                        "..steps.sequence",
+                        "..steps.sequence", "..steps.planner",
                         "..steps.index",
                         "..steps.feature",
                         "..steps.check",
@@ -216,7 +216,7 @@ class ArchitectureTest {
                 .and(not(assignableTo(Step.class)));
         assertThat(PRODUCT.that(planning))
                 .extracting(JavaClass::getSimpleName)
-                .contains("Planner", "Features", "OperatingSystem", "EtcdCheck", "EtcdHealthy", "UpgradeSequence");
+                .contains("Planner", "Features", "OperatingSystem", "EtcdCheck", "EtcdHealthy", "UpgradePhases");
 
         holds(noClasses()
                 .that(planning)
@@ -276,7 +276,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyStepBelongsToAFeatureOrASequence() {
+    void everyStepBelongsToAFeatureOrAPhase() {
         var written = new TreeSet<String>();
         PRODUCT.stream()
                 .filter(type -> type.isAssignableTo(Step.class)

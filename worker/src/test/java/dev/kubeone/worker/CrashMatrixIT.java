@@ -12,7 +12,7 @@ import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
-import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.testing.NeedsLab;
 import dev.kubeone.testing.Tier;
@@ -63,9 +63,7 @@ class CrashMatrixIT {
     @Test
     void killedWheneverAStepOfADefaultInstallEnds(@TempDir Path folder) {
         try (var site = new Site(folder, 25)) {
-            var steps = Operations.of(RunKind.INSTALL)
-                    .sequence()
-                    .steps()
+            var steps = Operations.of(RunKind.INSTALL).phases().steps().stream()
                     .map(Step::name)
                     .collect(Collectors.toCollection(TreeSet::new));
             var run = start(site);

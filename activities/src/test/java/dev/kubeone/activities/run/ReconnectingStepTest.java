@@ -73,6 +73,11 @@ class ReconnectingStepTest {
 
     private static final class Work implements Step<Nothing> {
         @Override
+        public String title() {
+            return "work";
+        }
+
+        @Override
         public String name() {
             return "Work";
         }

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * The kinds of run, with everything that the client and the workflows need to know about them. No property has a default,
- * and code asks for a property instead of comparing with a constant. Guards, sequence and completion rule are in the
+ * and code asks for a property instead of comparing with a constant. Guards, phases and completion rule are in the
  * operation's package in the module {@code steps}.
  */
 public enum RunKind {
@@ -180,7 +180,7 @@ public enum RunKind {
     }
 
     /**
-     * @param verb one lowercase word; also determines the workflow type and the operation's package
+     * @param verb one lowercase word; also determines the workflow type
      * @param title of a run in the Web UI, a format for the cluster's name and version
      * @param planTitle the same for a run that only plans
      */
@@ -274,7 +274,7 @@ public enum RunKind {
         return names.verb();
     }
 
-    /** The first part of the names of its workflow type and its operation class: "Install". */
+    /** The first part of the name of its workflow type: "Install". */
     public String typePrefix() {
         return verb().substring(0, 1).toUpperCase(Locale.ROOT) + verb().substring(1);
     }

@@ -7,6 +7,11 @@ import dev.kubeone.steps.step.StepContext;
 /** Runs the metrics-server step in plans of older versions. New plans use {@link ApplyComponent}. */
 public final class DeployMetricsServer implements Step<AppliedObjects.Inputs> {
     @Override
+    public String title() {
+        return "deploy metrics-server";
+    }
+
+    @Override
     public StepResult run(StepContext context, AppliedObjects.Inputs inputs) {
         return AppliedObjects.applyText(context, inputs, "metrics-server");
     }

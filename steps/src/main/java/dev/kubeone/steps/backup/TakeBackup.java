@@ -3,8 +3,8 @@ package dev.kubeone.steps.backup;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
@@ -12,19 +12,13 @@ import java.util.Optional;
  * Takes a backup before an operation that may lose data or keys. It requires an etcd member that responds, but neither
  * quorum nor the API.
  */
-public final class TakeBackup implements ClusterStep<TakeBackup.Inputs> {
+public final class TakeBackup implements Step<TakeBackup.Inputs> {
 
     public record Inputs(BackupSource source) {}
 
     @Override
     public String title() {
         return "back up the cluster";
-    }
-
-    /** No difference requires a backup. Operations plan it with {@link #planned}. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view) {
-        return Optional.empty();
     }
 
     /** Returns the step, which an operator can skip if it fails. */

@@ -5,8 +5,8 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.apiserver.ControlPlaneFiles;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,9 +22,9 @@ public final class ApiServer extends Feature {
     @Override
     public List<OnHost> onHosts() {
         return List.of(
-                new OnHost(Phase.CONTROL_PLANE, new ConfigureApiServer()),
-                new OnHost(Phase.CONTROL_PLANE, new ConfigureComponents()),
-                new OnHost(Phase.AFTER_JOINS, new ProtectEtcd()));
+                new OnHost(HostPhase.CONTROL_PLANE, new ConfigureApiServer()),
+                new OnHost(HostPhase.CONTROL_PLANE, new ConfigureComponents()),
+                new OnHost(HostPhase.AFTER_JOINS, new ProtectEtcd()));
     }
 
     @Override

@@ -2,8 +2,8 @@ package dev.kubeone.steps.dns;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
 /** The addons that kubeadm deploys to every cluster. */
@@ -17,6 +17,6 @@ public final class DefaultAddons extends Feature {
 
     @Override
     public List<OnHost> onHosts() {
-        return List.of(new OnHost(Phase.MEMBER, new RestoreAddons()));
+        return List.of(new OnHost(HostPhase.MEMBER, new RestoreAddons()));
     }
 }

@@ -4,6 +4,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Step;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,10 +13,13 @@ public final class Drained {
     private static final DrainNode DRAIN = new DrainNode();
     private static final UncordonNode UNCORDON = new UncordonNode();
 
+    public static final List<Step<?>> STEPS = List.of(DRAIN, UNCORDON);
+
     private Drained() {}
 
     /** Returns the steps to run, in order. */
-    public static List<PlannedStep> around(ClusterView view, HostView host, HostStep<?> step, PlannedStep planned) {
+    public static List<PlannedStep> withDrainIfNeeded(
+            ClusterView view, HostView host, HostStep<?> step, PlannedStep planned) {
         var reason = step.drainReason(view, host)
                 .filter(any -> host.node() != null && view.facts().api().nodes().size() > 1);
         if (reason.isEmpty()) {

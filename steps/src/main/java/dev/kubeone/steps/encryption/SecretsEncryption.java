@@ -2,8 +2,8 @@ package dev.kubeone.steps.encryption;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
 /** Encryption of Secrets at rest. */
@@ -15,7 +15,7 @@ public final class SecretsEncryption extends Feature {
     @Override
     public List<OnHost> onHosts() {
         return List.of(
-                new OnHost(Phase.BEFORE_CONTROL_PLANES, new DecryptSecrets()),
-                new OnHost(Phase.AFTER_CONTROL_PLANES, new EncryptSecrets()));
+                new OnHost(HostPhase.BEFORE_CONTROL_PLANES, new DecryptSecrets()),
+                new OnHost(HostPhase.AFTER_CONTROL_PLANES, new EncryptSecrets()));
     }
 }

@@ -7,13 +7,13 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Checks from a node that the new API endpoint works, before any node depends on it. */
-public final class CheckEndpoint implements RequestedStep<CheckEndpoint.Inputs>, ScriptStep {
+public final class CheckEndpoint implements Step<CheckEndpoint.Inputs>, ScriptStep {
 
     public record Inputs(String endpoint, int endpointPort) {}
 

@@ -8,14 +8,14 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
 /** Points a node's kubeconfigs at the new API endpoint. The old one is not used, so it may be down. */
-public final class MoveKubeconfigs implements RequestedStep<MoveKubeconfigs.Inputs>, ScriptStep {
+public final class MoveKubeconfigs implements Step<MoveKubeconfigs.Inputs>, ScriptStep {
 
     public record Inputs(String node, String server, String localServer) {}
 

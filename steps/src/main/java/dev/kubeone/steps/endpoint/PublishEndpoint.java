@@ -6,13 +6,13 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Updates the ConfigMaps that contain the API endpoint. It runs on one control plane. */
-public final class PublishEndpoint implements RequestedStep<PublishEndpoint.Inputs>, ScriptStep {
+public final class PublishEndpoint implements Step<PublishEndpoint.Inputs>, ScriptStep {
 
     public record Inputs(String server) {}
 

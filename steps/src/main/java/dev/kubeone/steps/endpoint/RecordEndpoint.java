@@ -6,14 +6,14 @@ import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
 /** Completes a change of the API endpoint, and reports when the old one can be removed. */
-public final class RecordEndpoint implements RequestedStep<RecordEndpoint.Inputs>, ScriptStep {
+public final class RecordEndpoint implements Step<RecordEndpoint.Inputs>, ScriptStep {
 
     public record Inputs(String kubeadmConfig, String advice) {}
 

@@ -3,4 +3,4 @@ package dev.kubeone.steps.feature;
 import dev.kubeone.steps.step.HostStep;
 
 /** A host step of a feature and the phase in which it runs. */
-public record OnHost(Phase phase, HostStep<?> step) {}
+public record OnHost(HostPhase phase, HostStep<?> step) {}

@@ -5,8 +5,8 @@ import dev.kubeone.model.manifest.CustomFile;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,7 +19,8 @@ public final class CustomFiles extends Feature {
     /** A file is removed last, when no component needs it for a rollback. */
     @Override
     public List<OnHost> onHosts() {
-        return List.of(new OnHost(Phase.PREPARE, new WriteFiles()), new OnHost(Phase.MEMBER, new RemoveFiles()));
+        return List.of(
+                new OnHost(HostPhase.PREPARE, new WriteFiles()), new OnHost(HostPhase.MEMBER, new RemoveFiles()));
     }
 
     @Override

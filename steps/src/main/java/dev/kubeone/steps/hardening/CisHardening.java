@@ -2,8 +2,8 @@ package dev.kubeone.steps.hardening;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
 /** The host part of {@code features.cisHardening}. The API server's part is in its own features. */
@@ -14,6 +14,6 @@ public final class CisHardening extends Feature {
 
     @Override
     public List<OnHost> onHosts() {
-        return List.of(new OnHost(Phase.MEMBER, new HardenHost()));
+        return List.of(new OnHost(HostPhase.MEMBER, new HardenHost()));
     }
 }

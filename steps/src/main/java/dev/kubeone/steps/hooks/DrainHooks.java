@@ -42,18 +42,18 @@ public final class DrainHooks {
 
     private Lane addedTo(Lane lane) {
         return new Lane(
-                lane.title(), lane.steps().stream().flatMap(this::around).toList());
+                lane.title(), lane.steps().stream().flatMap(this::withHooks).toList());
     }
 
-    private Stream<PlannedStep> around(PlannedStep step) {
+    private Stream<PlannedStep> withHooks(PlannedStep step) {
         return switch (step.name()) {
-            case "DrainNode" -> around(Hooks.Point.beforeDrain, step, Hooks.Point.afterDrain);
-            case "UncordonNode" -> around(Hooks.Point.beforeUncordon, step, Hooks.Point.afterUncordon);
+            case "DrainNode" -> between(Hooks.Point.beforeDrain, step, Hooks.Point.afterDrain);
+            case "UncordonNode" -> between(Hooks.Point.beforeUncordon, step, Hooks.Point.afterUncordon);
             default -> Stream.of(step);
         };
     }
 
-    private Stream<PlannedStep> around(Hooks.Point before, PlannedStep step, Hooks.Point after) {
+    private Stream<PlannedStep> between(Hooks.Point before, PlannedStep step, Hooks.Point after) {
         return Stream.of(at(before, step), Stream.of(step), at(after, step)).flatMap(steps -> steps);
     }
 

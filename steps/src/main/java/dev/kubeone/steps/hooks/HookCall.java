@@ -5,8 +5,8 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.Hooks;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.Map;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 public record HookCall(
         String name, Hooks.Point point, String operation, String node, int timeoutSeconds, int intervalSeconds) {
 
-    <I extends Record> PlannedStep planned(HostStep<I> step, HostView host, String what, I inputs) {
+    <I extends Record> PlannedStep planned(Step<I> step, HostView host, String what, I inputs) {
         return Need.of(step, host, what)
                 .title("run " + point + " hook " + name)
                 .inputs(inputs)

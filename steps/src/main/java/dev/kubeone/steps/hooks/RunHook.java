@@ -7,15 +7,15 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.InputFamily;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Runs a script hook on the host of a drained node. An interrupted hook runs again, so it must be idempotent. */
-public final class RunHook implements RequestedStep<RunHook.Inputs>, ScriptStep {
+public final class RunHook implements Step<RunHook.Inputs>, ScriptStep {
     private static final String NOT_YET = "not yet: ";
 
     public record Inputs(HookCall call, String script) {}

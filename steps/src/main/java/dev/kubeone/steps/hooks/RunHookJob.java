@@ -7,7 +7,7 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubernetes.pods.JobRun;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.step.RequestedStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a hook as a Kubernetes Job. A Job that reports "not yet" is deleted and created again. */
-public final class RunHookJob implements RequestedStep<RunHookJob.Inputs> {
+public final class RunHookJob implements Step<RunHookJob.Inputs> {
 
     /** @param cronJob the CronJob that provides the Job template */
     public record Inputs(HookCall call, String namespace, String cronJob) {}

@@ -8,8 +8,8 @@ import dev.kubeone.steps.controlplane.ApiServer;
 import dev.kubeone.steps.dns.DefaultAddons;
 import dev.kubeone.steps.encryption.SecretsEncryption;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import dev.kubeone.steps.files.CustomFiles;
 import dev.kubeone.steps.hardening.CisHardening;
 import dev.kubeone.steps.helm.HelmReleases;
@@ -76,7 +76,7 @@ public final class Features {
     private Features() {}
 
     /** Returns the host steps of all features for a phase. */
-    public static List<HostStep<?>> onHosts(Phase phase) {
+    public static List<HostStep<?>> onHosts(HostPhase phase) {
         return ALL.stream()
                 .flatMap(feature -> feature.onHosts().stream())
                 .filter(placed -> placed.phase() == phase)
@@ -94,12 +94,13 @@ public final class Features {
         return ALL.stream().flatMap(feature -> feature.onMachines().stream()).toList();
     }
 
-    public static Stream<Step<?>> steps() {
+    public static List<Step<?>> steps() {
         return ALL.stream()
-                .flatMap(feature -> Stream.of(
+                .<Step<?>>flatMap(feature -> Stream.of(
                                 feature.onHosts().stream().map(OnHost::step),
                                 feature.onCluster().stream(),
                                 feature.onMachines().stream())
-                        .flatMap(steps -> steps));
+                        .flatMap(steps -> steps))
+                .toList();
     }
 }

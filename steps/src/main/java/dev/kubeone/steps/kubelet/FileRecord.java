@@ -2,8 +2,8 @@ package dev.kubeone.steps.kubelet;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
 /** The baseline against which file drift is detected. */
@@ -14,6 +14,6 @@ public final class FileRecord extends Feature {
 
     @Override
     public List<OnHost> onHosts() {
-        return List.of(new OnHost(Phase.MEMBER, new RecordFiles()));
+        return List.of(new OnHost(HostPhase.MEMBER, new RecordFiles()));
     }
 }

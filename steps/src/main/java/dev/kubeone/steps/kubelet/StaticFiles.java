@@ -2,8 +2,8 @@ package dev.kubeone.steps.kubelet;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
 /** The node files that must not be edited manually. */
@@ -17,6 +17,6 @@ public final class StaticFiles extends Feature {
 
     @Override
     public List<OnHost> onHosts() {
-        return List.of(new OnHost(Phase.RESTORE, new RestoreFiles()));
+        return List.of(new OnHost(HostPhase.RESTORE, new RestoreFiles()));
     }
 }

@@ -5,26 +5,20 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Starts the replacement of the machines of a MachineDeployment, which receive the endpoint and CAs only when they join. */
-public final class ReplaceMachines implements ClusterStep<ReplaceMachines.Inputs> {
+public final class ReplaceMachines implements Step<ReplaceMachines.Inputs> {
 
     public record Inputs(String machineDeployment) {}
 
     @Override
     public String title() {
         return "replace machines";
-    }
-
-    /** No difference requires this step. Operations plan it with {@link #planned}. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view) {
-        return Optional.empty();
     }
 
     /** Returns this step and the wait for its rollout, for every MachineDeployment in the cluster. */

@@ -2,8 +2,8 @@ package dev.kubeone.steps.nodes;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import dev.kubeone.steps.network.RenewPodRange;
 import java.util.List;
 
@@ -19,8 +19,8 @@ public final class NodeMetadata extends Feature {
     @Override
     public List<OnHost> onHosts() {
         return List.of(
-                new OnHost(Phase.MEMBER, new RegisterNode()),
-                new OnHost(Phase.MEMBER, new SetNodeMetadata()),
-                new OnHost(Phase.MEMBER, new RenewPodRange()));
+                new OnHost(HostPhase.MEMBER, new RegisterNode()),
+                new OnHost(HostPhase.MEMBER, new SetNodeMetadata()),
+                new OnHost(HostPhase.MEMBER, new RenewPodRange()));
     }
 }

@@ -4,10 +4,10 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.data.MemberDataReader;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.index.EarlierCluster;
-import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.operation.patch.Maintenance;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.planner.Planner;
 import dev.kubeone.steps.recover.Survivors;
 import dev.kubeone.steps.restore.RestorePointReader;
 import dev.kubeone.steps.rotation.Dependents;
@@ -43,7 +43,7 @@ public final class Inspections {
         var patch = view.options(RunKind.PatchOptions.class);
         if (kind.needs(RunKind.Facts.UPDATES) || (kind.needs(RunKind.Facts.UPDATES_IF_REQUESTED) && patch.patch())) {
             return view.inspecting(new UpdatesReader(services.hosts())
-                    .read(view, Maintenance.toPatch(view).open(), patch.securityOnly()));
+                    .read(view, Maintenance.toPatch(view).pendingHosts(), patch.securityOnly()));
         }
         return view;
     }

@@ -6,6 +6,7 @@ import dev.kubeone.model.plan.Stage;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ManagedFiles;
+import dev.kubeone.steps.step.Step;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +19,11 @@ import java.util.stream.Stream;
  * @param marker "" for {@link #CONVERGED}
  */
 public record Completion(String marker) {
-    /** Complete when the sequence has no steps left. */
+    /** Complete when the phases have no steps left. */
     public static final Completion CONVERGED = new Completion("");
+
+    /** What {@link #recordOn} plans. */
+    public static final List<Step<?>> STEPS = List.of(new RecordCompletion("", ""));
 
     /**
      * Complete when a final stage has recorded the marker on a control plane host. Use this for actions that leave no
@@ -55,23 +59,24 @@ public record Completion(String marker) {
     }
 
     /** One control plane is enough: all other steps precede the first marker. */
-    boolean isRecorded(RunKind kind, ClusterView view) {
+    public boolean isRecorded(RunKind kind, ClusterView view) {
         return !marker.isEmpty() && view.controlPlanes().stream().anyMatch(host -> isOn(kind, host));
     }
 
-    /** The sequence's stages, followed by the one that records the marker. */
-    List<Stage> stages(RunKind kind, ClusterView view, List<Stage> sequence) {
+    /** Returns the stages, followed by the one that records the marker. */
+    public List<Stage> stages(RunKind kind, ClusterView view, List<Stage> stages) {
         if (marker.isEmpty()) {
-            return sequence;
+            return stages;
         }
         var hosts = view.controlPlanes().stream()
                 .filter(host -> host.facts().reachable())
                 .toList();
-        var last = new OutlineBuilder(view)
-                .stage("Record completion")
-                .eachHost(hosts, List.of(new RecordCompletion(path(kind), marker)))
-                .end();
-        return Stream.concat(sequence.stream(), last.outline().stages().stream())
+        var record = Phase.of(
+                "record the completion",
+                STEPS,
+                (same, outline) ->
+                        outline.stage("Record completion").eachHost(hosts, host -> recordOn(kind, view, host)));
+        return Stream.concat(stages.stream(), record.outline(view).stages().stream())
                 .toList();
     }
 }

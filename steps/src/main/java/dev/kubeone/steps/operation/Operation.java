@@ -8,15 +8,20 @@ import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 
 /**
- * How one kind of run is planned. {@link Operations} finds the implementation by the verb of its {@link RunKind}, which has
- * the title, role, confirmation, required facts and options. See docs/contributing/adding-an-operation.md.
+ * How one kind of run is planned. Its {@link RunKind} has the title, role, confirmation, required facts and options. See docs/contributing/adding-an-operation.md.
  */
 public interface Operation {
     List<Guard> guards(ClusterView view);
 
-    Sequence sequence();
+    /** Returns the group of all its phases, in their order. */
+    Phase phases();
 
     Completion completion(ClusterView view);
+
+    /** Returns the stages with the needed steps, and the steps that are up to date. Has no side effects. */
+    default Outline outline(ClusterView view) {
+        return phases().outline(view);
+    }
 
     /** Names the run in its plan and its summary, as a verb phrase. */
     default String action(RunKind kind, ClusterView view, List<PlannedStep> steps) {

@@ -12,225 +12,227 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.HostStep;
-import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.Step;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
-/**
- * Builds an outline of stages, lanes and steps. Steps that are not needed are recorded as up to date, and empty lanes
- * and stages are dropped.
- */
+/** Adds the stages, lanes and steps of one phase to a run's outline. Empty lanes and stages are left out. */
 public final class OutlineBuilder {
-    private ClusterView view;
-    private String passing = "";
-    private BatchPolicy batchPolicy = BatchPolicy.NONE;
-    private final List<Stage> stages = new ArrayList<>();
-    private final List<Plan.Kept> kept = new ArrayList<>();
-    private final List<Finding> findings = new ArrayList<>();
-    private final Set<String> planned = new HashSet<>();
-    /** The IDs of all steps so far, so that a later part does not repeat a step. */
-    private final Set<String> ids = new HashSet<>();
-
-    public OutlineBuilder(ClusterView view) {
-        this.view = view;
+    /** What the phases of a run have added so far. */
+    static final class Draft {
+        final List<StageBuilder> stages = new ArrayList<>();
+        final Map<String, PlannedStep> steps = new HashMap<>();
+        final List<Plan.Kept> kept = new ArrayList<>();
+        final List<Finding> findings = new ArrayList<>();
+        BatchPolicy batchPolicy = BatchPolicy.NONE;
     }
 
-    /** Sets the view for the following steps and the intermediate version that they target; "" for the final part. */
-    public OutlineBuilder at(ClusterView picture, String version) {
-        view = picture;
-        passing = version;
-        return this;
+    private final ClusterView observed;
+    private final Phase phase;
+    private final Draft draft;
+
+    OutlineBuilder(ClusterView observed, Phase phase, Draft draft) {
+        this.observed = observed;
+        this.phase = phase;
+        this.draft = draft;
     }
 
-    /** Whether the following steps target an intermediate version. */
-    public boolean passes() {
-        return !passing.isEmpty();
+    OutlineBuilder of(Phase other) {
+        return new OutlineBuilder(observed, other, draft);
+    }
+
+    Outline build() {
+        var stages = draft.stages.stream().flatMap(stage -> stage.build().stream());
+        return new Outline(stages.toList(), draft.kept, draft.findings, draft.batchPolicy);
+    }
+
+    /** Returns the cluster as it is before the run. */
+    public ClusterView observed() {
+        return observed;
     }
 
     public StageBuilder stage(String title) {
-        return new StageBuilder(title);
+        return stage(title, Release.of(observed));
     }
 
-    /** Sets how batched stages are split. The plan includes this setting. */
-    public OutlineBuilder batchPolicy(BatchPolicy how) {
-        batchPolicy = how;
-        return this;
+    /** Adds a stage whose steps have the {@link Release#label} of the release. */
+    public StageBuilder stage(String title, Release release) {
+        var stage = new StageBuilder(title, release);
+        draft.stages.add(stage);
+        return stage;
     }
 
+    /** Returns the policy of the last stage in batches. The plan includes it. */
     public BatchPolicy batchPolicy() {
-        return batchPolicy;
+        return draft.batchPolicy;
     }
 
-    public boolean nothingYet() {
-        return stages.isEmpty();
+    public boolean isEmpty() {
+        return draft.steps.isEmpty();
     }
 
-    /** Returns the steps of all completed stages. */
-    public Stream<PlannedStep> steps() {
-        return stages.stream().flatMap(stage -> stage.lanes().stream()).flatMap(lane -> lane.steps().stream());
+    public boolean contains(PlannedStep step) {
+        return draft.steps.containsKey(step.id());
     }
 
-    /** Whether an earlier part already contains this step. */
-    public boolean does(PlannedStep step) {
-        return ids.contains(step.id());
-    }
-
-    public Sequence.Outline outline() {
-        return new Sequence.Outline(stages, kept, findings, batchPolicy);
+    public boolean containsAny(Predicate<PlannedStep> which) {
+        return draft.steps.values().stream().anyMatch(which);
     }
 
     /** Records a problem that the plan does not fix. */
     public void found(Finding finding) {
-        findings.add(finding);
+        draft.findings.add(finding);
     }
 
     /** Records a step that is up to date. */
     public void kept(String host, String title) {
-        kept.add(new Plan.Kept(host, title));
+        draft.kept.add(new Plan.Kept(host, title));
     }
 
-    /** One stage; {@link #end()} adds it. */
+    /** Returns false for a shared step that is already planned. A gate changes nothing, so it can be repeated. */
+    private boolean accept(PlannedStep step) {
+        assert isAmong(phase.steps(), step) : "the phase '" + phase.name() + "' does not declare " + step.name();
+        if (draft.steps.putIfAbsent(step.id(), step) == null || step.gate()) {
+            return true;
+        }
+        if (isAmong(phase.shared(), step)) {
+            return false;
+        }
+        throw new IllegalStateException(
+                "the phase '" + phase.name() + "' repeats " + step.id() + ", which it does not share");
+    }
+
+    private static boolean isAmong(List<Step<?>> steps, PlannedStep planned) {
+        return steps.stream().anyMatch(step -> step.name().equals(planned.name()));
+    }
+
+    /** One stage, whose lanes run in parallel. */
     public final class StageBuilder {
         private final String title;
-        private final List<Lane> lanes = new ArrayList<>();
+        private final Release release;
+        private final List<LaneBuilder> lanes = new ArrayList<>();
+        private Function<List<Lane>, List<Stage>> layout;
 
-        private StageBuilder(String title) {
+        private StageBuilder(String title, Release release) {
             this.title = title;
+            this.release = release;
+            this.layout = all -> List.of(new Stage(title, all, Part.NONE));
+        }
+
+        /** Makes the stage a part before which the run can be paused. */
+        public StageBuilder as(Part part) {
+            layout = all -> List.of(new Stage(title, all, part));
+            return this;
+        }
+
+        /** Runs the lanes in batches, each followed by the gates. */
+        public StageBuilder inBatches(BatchPolicy policy, List<PlannedStep> gates) {
+            draft.batchPolicy = policy;
+            var labeled = gates.stream().map(release::label).toList();
+            layout = all -> new BatchStages(policy).of(title, all, labeled);
+            return this;
         }
 
         public LaneBuilder lane(String laneTitle) {
-            return new LaneBuilder(this, laneTitle);
+            var lane = new LaneBuilder(laneTitle, release);
+            lanes.add(lane);
+            return lane;
         }
 
-        /** Adds one parallel lane per host, each with the same steps. */
-        public StageBuilder eachHost(List<HostView> hosts, List<? extends HostStep<?>> steps) {
-            hosts.forEach(host -> lane(host.name()).hostSteps(steps, host).end());
+        /** Adds a lane for each host, with the steps that it needs. */
+        public StageBuilder eachHost(ClusterView view, List<HostView> hosts, List<? extends HostStep<?>> steps) {
+            hosts.forEach(host -> lane(host.name()).needed(view, host, steps));
             return this;
         }
 
-        public OutlineBuilder end() {
-            return end(Part.NONE);
+        public StageBuilder eachHost(List<HostView> hosts, Function<HostView, Optional<PlannedStep>> step) {
+            hosts.forEach(host -> lane(host.name()).add(step.apply(host)));
+            return this;
         }
 
-        /** Adds the stage as a part before which the run can be paused. */
-        public OutlineBuilder end(Part part) {
-            if (!lanes.isEmpty()) {
-                stages.add(new Stage(title, lanes, part));
-            }
-            return OutlineBuilder.this;
-        }
-
-        /** Adds the lanes in batches, each followed by the gates. */
-        public OutlineBuilder endInBatches(List<PlannedStep> gates) {
-            if (!lanes.isEmpty()) {
-                var passed = passing.isEmpty()
-                        ? gates
-                        : gates.stream().map(gate -> gate.passing(passing)).toList();
-                stages.addAll(new BatchStages(batchPolicy).of(title, lanes, passed));
-            }
-            return OutlineBuilder.this;
+        private List<Stage> build() {
+            var filled = lanes.stream()
+                    .filter(lane -> !lane.steps.isEmpty())
+                    .map(lane -> new Lane(lane.title, lane.steps))
+                    .toList();
+            return filled.isEmpty() ? List.of() : layout.apply(filled);
         }
     }
 
-    /** One lane; {@link #end()} adds it. */
+    /** One lane, whose steps run in order. */
     public final class LaneBuilder {
-        private final StageBuilder stage;
         private final String title;
+        private final Release release;
         private final List<PlannedStep> steps = new ArrayList<>();
         private final List<String> after = new ArrayList<>();
 
-        private LaneBuilder(StageBuilder stage, String title) {
-            this.stage = stage;
+        private LaneBuilder(String title, Release release) {
             this.title = title;
+            this.release = release;
         }
 
-        public LaneBuilder hostSteps(List<? extends HostStep<?>> all, HostView host) {
-            all.forEach(step -> {
-                var needed = step.needed(view, host);
-                if (needed.isPresent() || step.wanted(view, host)) {
-                    add(needed, host.name(), step.title());
-                }
-            });
-            return this;
-        }
-
-        /** Adds a step that is the same for every version, so that later parts do not repeat it. */
-        public LaneBuilder once(HostStep<?> step, HostView host) {
-            if (!passes()) {
-                return hostSteps(List.of(step), host);
+        /** Adds the steps that the host needs, and records the others as up to date. */
+        public LaneBuilder needed(ClusterView view, HostView host, List<? extends HostStep<?>> all) {
+            for (var step : all) {
+                step.needed(view, host)
+                        .ifPresentOrElse(this::add, () -> upToDate(step.wanted(view, host), host.name(), step));
             }
-            step.needed(view, host).ifPresent(this::append);
             return this;
         }
 
-        public LaneBuilder clusterSteps(List<? extends ClusterStep<?>> all) {
-            all.forEach(step -> {
+        public LaneBuilder needed(ClusterView view, List<? extends ClusterStep<?>> all) {
+            for (var step : all) {
                 var needed = step.all(view);
-                needed.forEach(this::add);
-                if (needed.isEmpty() && step.wanted(view)) {
-                    add(Optional.empty(), PlannedStep.CLUSTER, step.title());
-                }
-            });
+                add(needed);
+                upToDate(needed.isEmpty() && step.wanted(view), PlannedStep.CLUSTER, step);
+            }
             return this;
         }
 
-        /**
-         * Makes the lane's next step wait for a step in an earlier lane. That lane is already built, so cycles are
-         * impossible. Has no effect if that step is not needed.
-         */
-        public LaneBuilder after(HostStep<?> step, Optional<HostView> host) {
-            host.map(at -> Need.id(at.name(), step)).filter(planned::contains).ifPresent(after::add);
+        /** Adds a step that is the same for every release, and therefore has no label. */
+        public LaneBuilder neededOnce(ClusterView view, HostView host, HostStep<?> step) {
+            step.needed(view, host)
+                    .ifPresentOrElse(this::append, () -> upToDate(step.wanted(view, host), host.name(), step));
             return this;
         }
 
-        /** Adds a step that is already planned. */
-        public LaneBuilder planned(PlannedStep step) {
-            add(step);
+        /** Makes the lane's next step wait for the step with this ID, if that is planned. Cycles are therefore impossible. */
+        public LaneBuilder after(Optional<String> id) {
+            id.filter(draft.steps::containsKey).ifPresent(after::add);
             return this;
         }
 
-        public LaneBuilder planned(Optional<PlannedStep> step) {
-            step.ifPresent(this::add);
+        public LaneBuilder add(PlannedStep step) {
+            append(release.label(step));
             return this;
         }
 
-        public LaneBuilder planned(List<PlannedStep> all) {
+        public LaneBuilder add(Optional<PlannedStep> step) {
+            return add(step.stream().toList());
+        }
+
+        public LaneBuilder add(List<PlannedStep> all) {
             all.forEach(this::add);
             return this;
         }
 
-        private void add(Optional<PlannedStep> needed, String host, String stepTitle) {
-            // A later part may still change what an intermediate part skips, so only the final part records up-to-date
-            // steps.
-            needed.ifPresentOrElse(this::add, () -> {
-                if (passing.isEmpty()) {
-                    kept.add(new Plan.Kept(host, stepTitle));
-                }
-            });
-        }
-
-        private void add(PlannedStep step) {
-            append(passes() ? step.passing(passing) : step);
+        /** A later release may still need what an intermediate one skips. */
+        private void upToDate(boolean wanted, String host, Step<?> step) {
+            if (wanted && !release.intermediate()) {
+                kept(host, step.title());
+            }
         }
 
         private void append(PlannedStep step) {
-            var told = after.isEmpty() ? step : step.startingAfter(after);
-            if (ids.add(told.id()) || told.gate()) {
-                steps.add(told);
+            if (accept(step)) {
+                steps.add(after.isEmpty() ? step : step.startingAfter(after));
             }
             after.clear();
-        }
-
-        public StageBuilder end() {
-            steps.forEach(step -> planned.add(step.id()));
-            if (!steps.isEmpty()) {
-                stage.lanes.add(new Lane(title, steps));
-            }
-            return stage;
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The contract of operations, and the planner. */
+/** What an operation consists of: guards, phases and a rule for its completion. Each subpackage is one operation. */
 @NullMarked
 package dev.kubeone.steps.operation;
 

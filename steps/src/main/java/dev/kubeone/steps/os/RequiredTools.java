@@ -2,8 +2,8 @@ package dev.kubeone.steps.os;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
 /** The programs that scripts need. They are installed after the proxy and the CAs are configured. */
@@ -14,6 +14,6 @@ public final class RequiredTools extends Feature {
 
     @Override
     public List<OnHost> onHosts() {
-        return List.of(new OnHost(Phase.PREPARE, new InstallPrograms()));
+        return List.of(new OnHost(HostPhase.PREPARE, new InstallPrograms()));
     }
 }

@@ -4,8 +4,8 @@ import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,9 +21,9 @@ public final class KubernetesPackages extends Feature {
     @Override
     public List<OnHost> onHosts() {
         return List.of(
-                new OnHost(Phase.PREPARE, new InstallKubernetes()),
-                new OnHost(Phase.PREPARE, new PullImages()),
-                new OnHost(Phase.RESTORE, new RestorePackages()));
+                new OnHost(HostPhase.PREPARE, new InstallKubernetes()),
+                new OnHost(HostPhase.PREPARE, new PullImages()),
+                new OnHost(HostPhase.RESTORE, new RestorePackages()));
     }
 
     @Override

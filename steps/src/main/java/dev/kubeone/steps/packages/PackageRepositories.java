@@ -4,8 +4,8 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,7 +17,7 @@ public final class PackageRepositories extends Feature {
 
     @Override
     public List<OnHost> onHosts() {
-        return List.of(new OnHost(Phase.PREPARE, new ConfigureRepositories()));
+        return List.of(new OnHost(HostPhase.PREPARE, new ConfigureRepositories()));
     }
 
     @Override

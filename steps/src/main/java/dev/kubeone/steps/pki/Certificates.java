@@ -2,8 +2,8 @@ package dev.kubeone.steps.pki;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
 /** The lifecycle of the control plane certificates. */
@@ -18,7 +18,7 @@ public final class Certificates extends Feature {
     @Override
     public List<OnHost> onHosts() {
         return List.of(
-                new OnHost(Phase.TRUST, new RenewExpiredCertificates()),
-                new OnHost(Phase.CONTROL_PLANE, new RenewCertificates()));
+                new OnHost(HostPhase.TRUST, new RenewExpiredCertificates()),
+                new OnHost(HostPhase.CONTROL_PLANE, new RenewCertificates()));
     }
 }

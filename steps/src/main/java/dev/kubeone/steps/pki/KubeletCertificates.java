@@ -2,8 +2,8 @@ package dev.kubeone.steps.pki;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import java.util.List;
 
 /** The client and serving certificates of each kubelet. */
@@ -19,7 +19,7 @@ public final class KubeletCertificates extends Feature {
     @Override
     public List<OnHost> onHosts() {
         return List.of(
-                new OnHost(Phase.MEMBER, new RenewKubeletCertificate()),
-                new OnHost(Phase.MEMBER, new ApproveServingCertificate()));
+                new OnHost(HostPhase.MEMBER, new RenewKubeletCertificate()),
+                new OnHost(HostPhase.MEMBER, new ApproveServingCertificate()));
     }
 }

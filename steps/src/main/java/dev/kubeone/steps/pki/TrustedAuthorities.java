@@ -4,8 +4,8 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
-import dev.kubeone.steps.feature.Phase;
 import dev.kubeone.steps.step.ClusterStep;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,7 +18,7 @@ public final class TrustedAuthorities extends Feature {
 
     @Override
     public List<OnHost> onHosts() {
-        return List.of(new OnHost(Phase.PREPARE, new TrustCertificates()));
+        return List.of(new OnHost(HostPhase.PREPARE, new TrustCertificates()));
     }
 
     @Override

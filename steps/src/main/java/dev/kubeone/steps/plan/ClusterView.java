@@ -226,6 +226,18 @@ public final class ClusterView {
         return Stream.concat(controlPlanes.stream(), workers.stream()).toList();
     }
 
+    /** Returns the reachable hosts that are not nodes yet. */
+    public List<HostView> joining() {
+        return hosts().stream()
+                .filter(host -> host.facts().reachable() && !host.member())
+                .toList();
+    }
+
+    /** Returns a copy without the {@link #joining} hosts. */
+    public ClusterView nodes() {
+        return without(joining());
+    }
+
     /** Returns the observed hosts to remove. Empty unless host removal was requested. */
     public List<HostView> leaving() {
         if (!desired.options().removeHosts()) {

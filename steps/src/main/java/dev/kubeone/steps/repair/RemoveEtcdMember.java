@@ -3,17 +3,16 @@ package dev.kubeone.steps.repair;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.etcd.EtcdCheck.Member;
-import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Removes an etcd member, from the host of another one. */
-public final class RemoveEtcdMember implements HostStep<RemoveEtcdMember.Inputs>, ScriptStep {
+public final class RemoveEtcdMember implements Step<RemoveEtcdMember.Inputs>, ScriptStep {
 
     /** @param memberId hexadecimal; a member that joins at the same address later has a different one */
     public record Inputs(String memberId, String memberName) {}
@@ -21,12 +20,6 @@ public final class RemoveEtcdMember implements HostStep<RemoveEtcdMember.Inputs>
     @Override
     public String title() {
         return "remove an etcd member";
-    }
-
-    /** Only {@link Repair} has the evidence for this step. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        return Optional.empty();
     }
 
     Optional<PlannedStep> planned(HostView on, Member member, String reason) {

@@ -9,6 +9,7 @@ import dev.kubeone.steps.etcd.EtcdCheck.Member;
 import dev.kubeone.steps.etcd.space.FullEtcd;
 import dev.kubeone.steps.nodes.RemoveNode;
 import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
@@ -53,8 +54,15 @@ public final class Repair {
         this.full = possible && FULL.applies(view);
     }
 
-    public static Stream<Step<?>> steps() {
-        return Stream.concat(Stream.of(REMOVE_MEMBER, RESET), FULL.steps());
+    public static Phase repairNodes() {
+        var shared = List.<Step<?>>of(REMOVE_MEMBER, REMOVE_NODE);
+        return new Phase("repair the nodes", List.of(DRAIN, RESET), List.of(), (view, release, outline) -> {
+                    var repair = new Repair(view);
+                    repair.intact.ifPresent(on -> repair.outline(outline, on));
+                    return repair.after();
+                })
+                .using(FULL.steps())
+                .sharing(shared);
     }
 
     /** Returns the predicted view after the repair. */
@@ -68,41 +76,33 @@ public final class Repair {
         return nodes().findAny().isPresent();
     }
 
-    public void outline(OutlineBuilder outline) {
-        intact.ifPresent(on -> outline(outline, on));
-    }
-
     private void outline(OutlineBuilder outline, HostView on) {
         var members = outline.stage("Remove etcd members").lane("etcd");
-        abandoned.forEach(member -> members.planned(REMOVE_MEMBER.planned(on, member, UNLISTED)));
+        abandoned.forEach(member -> members.add(REMOVE_MEMBER.planned(on, member, UNLISTED)));
         // Removing the members that are down first never lowers the margin of the quorum.
         defects.stream()
                 .sorted(Comparator.comparing(
                         defect -> defect.member().filter(diagnosis::isUp).isPresent()))
-                .forEach(defect -> members.planned(
+                .forEach(defect -> members.add(
                         defect.member().flatMap(member -> REMOVE_MEMBER.planned(on, member, defect.why()))));
-        members.end().end();
 
         if (full) {
-            var space = outline.stage("Free space in etcd").lane("etcd");
-            FULL.planned(view).forEach(space::planned);
-            space.end().end();
+            outline.stage("Free space in etcd").lane("etcd").add(FULL.planned(view));
         }
 
         var hosts = outline.stage("Reset nodes that join again").lane("nodes, one by one");
         resets().forEach(defect -> {
             if (defect.drains()) {
-                hosts.planned(DRAIN.planned(
+                hosts.add(DRAIN.planned(
                         defect.host(), "the node is reset", view.manifest().drain(), Optional.empty()));
             }
-            hosts.planned(RESET.planned(defect.host(), defect.why()));
+            hosts.add(RESET.planned(defect.host(), defect.why()));
             if (defect.drains()) {
                 // The node is gone, and the workload gates pass, before the next one is drained.
-                hosts.planned(removal(defect.host().nodeName(), on));
+                hosts.add(removal(defect.host().nodeName(), on));
             }
         });
-        nodes().forEach(node -> hosts.planned(removal(node, on)));
-        hosts.end().end();
+        nodes().forEach(node -> hosts.add(removal(node, on)));
     }
 
     private Optional<PlannedStep> removal(String node, HostView on) {

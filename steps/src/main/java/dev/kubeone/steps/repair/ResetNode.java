@@ -2,29 +2,22 @@ package dev.kubeone.steps.repair;
 
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Returns a node's host to the state before its join. Unlike a reset of the host, it keeps packages, images and settings. */
-public final class ResetNode implements HostStep<ResetNode.Inputs>, ScriptStep {
+public final class ResetNode implements Step<ResetNode.Inputs>, ScriptStep {
 
     public record Inputs(String node) {}
 
     @Override
     public String title() {
         return "reset the node";
-    }
-
-    /** Only {@link Repair} has the evidence for this step. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        return Optional.empty();
     }
 
     Optional<PlannedStep> planned(HostView host, String reason) {

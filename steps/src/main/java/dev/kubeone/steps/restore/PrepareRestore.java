@@ -11,10 +11,10 @@ import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptReport;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Restores the uploaded snapshot into a new data directory, and puts the backup's keys next to it. */
-public final class PrepareRestore implements HostStep<PrepareRestore.Inputs>, ScriptStep {
+public final class PrepareRestore implements Step<PrepareRestore.Inputs>, ScriptStep {
 
     /**
      * @param kubeadmConfig only for a host without a control plane, which also needs the CAs
@@ -50,12 +50,6 @@ public final class PrepareRestore implements HostStep<PrepareRestore.Inputs>, Sc
     @Override
     public String title() {
         return "restore the snapshot into a new directory";
-    }
-
-    /** No difference requires this step. Operations plan it with {@link #planned}. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        return Optional.empty();
     }
 
     public Optional<PlannedStep> planned(ClusterView view, RestorePoint point, Member member, List<Member> all) {

@@ -9,10 +9,10 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.snapshots.SnapshotObjects;
-import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptReport;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Deletes the Nodes of lost hosts from the restored data, before the first new control plane starts. */
-public final class RemoveLostNodes implements HostStep<RemoveLostNodes.Inputs>, ScriptStep {
+public final class RemoveLostNodes implements Step<RemoveLostNodes.Inputs>, ScriptStep {
 
     /** @param lost the Nodes to delete, separated by spaces; plans of earlier releases have only those that survive */
     public record Inputs(String work, String name, List<String> surviving, Optional<String> lost) {}
@@ -29,12 +29,6 @@ public final class RemoveLostNodes implements HostStep<RemoveLostNodes.Inputs>, 
     @Override
     public String title() {
         return "delete the Nodes of lost hosts";
-    }
-
-    /** No difference requires this step. Operations plan it with {@link #planned}. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        return Optional.empty();
     }
 
     public Optional<PlannedStep> planned(ClusterView view, HostView host, RestorePoint point) {

@@ -3,30 +3,23 @@ package dev.kubeone.steps.restore;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.etcd.data.ExpectedData;
-import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.snapshots.SnapshotObjects;
-import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Deletes the pods of the nodes that {@link RemoveLostNodes} deleted, before new hosts reuse their names. */
-public final class RemoveLostPods implements HostStep<RemoveLostPods.Inputs>, ScriptStep {
+public final class RemoveLostPods implements Step<RemoveLostPods.Inputs>, ScriptStep {
 
     public record Inputs(String work, long generation, ExpectedData expected, Optional<String> kubeProxy) {}
 
     @Override
     public String title() {
         return "delete the pods of lost hosts";
-    }
-
-    /** No difference requires this step. Operations plan it with {@link #planned}. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        return Optional.empty();
     }
 
     public Optional<PlannedStep> planned(HostView host, RestorePoint point, ExpectedData expected) {

@@ -7,14 +7,14 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
 /** Gives the restored objects the current API endpoint, and deletes the Nodes that were removed after the backup. */
-public final class UpdateRestoredObjects implements RequestedStep<UpdateRestoredObjects.Inputs>, ScriptStep {
+public final class UpdateRestoredObjects implements Step<UpdateRestoredObjects.Inputs>, ScriptStep {
     public record Inputs(String endpoint, List<String> removedNodes) {}
 
     @Override

@@ -6,19 +6,18 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.etcd.data.Replacement;
-import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptReport;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
 /** Streams the snapshot of a backup from the store to a control plane, which verifies its digest. */
-public final class UploadSnapshot implements HostStep<UploadSnapshot.Inputs> {
+public final class UploadSnapshot implements Step<UploadSnapshot.Inputs> {
 
     private static final Duration LIMIT = Duration.ofHours(1);
 
@@ -27,12 +26,6 @@ public final class UploadSnapshot implements HostStep<UploadSnapshot.Inputs> {
     @Override
     public String title() {
         return "upload the snapshot";
-    }
-
-    /** No difference requires this step. Operations plan it with {@link #planned}. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        return Optional.empty();
     }
 
     public Optional<PlannedStep> planned(HostView host, Backup backup, Replacement replacement) {

@@ -8,15 +8,15 @@ import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Parks a rotation while objects in the cluster depend on the credential that its next step stops using. */
-public final class CheckDependents implements ClusterStep<CheckDependents.Inputs> {
+public final class CheckDependents implements Step<CheckDependents.Inputs> {
     /** Kubernetes clients read their token file again after a minute. */
     private static final Duration TOKEN_CACHE = Duration.ofSeconds(75);
 
@@ -31,12 +31,6 @@ public final class CheckDependents implements ClusterStep<CheckDependents.Inputs
     @Override
     public String title() {
         return "check what depends on the credential";
-    }
-
-    /** No difference requires this step. Operations plan it with {@link #planned}. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view) {
-        return Optional.empty();
     }
 
     public Optional<PlannedStep> planned(ClusterView view, Dependents.Before step, boolean forced) {

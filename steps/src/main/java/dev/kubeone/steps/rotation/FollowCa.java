@@ -8,8 +8,8 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Base64;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Gives a kubelet the CAs of the control planes, and certificates from the one that signs. */
-public final class FollowCa implements RequestedStep<FollowCa.Inputs>, ScriptStep {
+public final class FollowCa implements Step<FollowCa.Inputs>, ScriptStep {
     private static final String CA_DATA = "CA_DATA";
 
     public record Inputs(String node) {}

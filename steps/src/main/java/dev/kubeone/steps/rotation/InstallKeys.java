@@ -8,15 +8,15 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Makes one control plane use a set of the rotation's files. Every host accepts what the previous and the next set sign. */
-public final class InstallKeys implements RequestedStep<InstallKeys.Inputs>, ScriptStep {
+public final class InstallKeys implements Step<InstallKeys.Inputs>, ScriptStep {
     /**
      * A controller manager that survives the restarts of its API server has stale caches, and marks healthy nodes as not
      * Ready. It is therefore restarted too.

@@ -11,8 +11,8 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Base64;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Generates the new credential on one control plane, and copies it to the others through the worker's memory. */
-public final class PrepareRotation implements RequestedStep<PrepareRotation.Inputs>, ScriptStep {
+public final class PrepareRotation implements Step<PrepareRotation.Inputs>, ScriptStep {
     private static final String ARCHIVE = "ROTATION_ARCHIVE";
 
     public record Inputs(String credential, String kubeadmConfig) {}

@@ -5,13 +5,13 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Updates the ConfigMaps that contain the CAs. It runs on one control plane. */
-public final class PublishCa implements RequestedStep<PublishCa.Inputs>, ScriptStep {
+public final class PublishCa implements Step<PublishCa.Inputs>, ScriptStep {
 
     public record Inputs() {}
 

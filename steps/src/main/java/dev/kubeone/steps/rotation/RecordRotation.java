@@ -6,13 +6,13 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Records the progress of a rotation on a control plane, where any Temporal server can find it. */
-public final class RecordRotation implements RequestedStep<RecordRotation.Inputs>, ScriptStep {
+public final class RecordRotation implements Step<RecordRotation.Inputs>, ScriptStep {
     public static final String PUBLISHED = "published";
     public static final String FINISHED = "finished";
 

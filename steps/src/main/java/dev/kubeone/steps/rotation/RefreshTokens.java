@@ -6,15 +6,15 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Makes a kubelet replace the service account tokens of its pods, which would otherwise take up to a day. */
-public final class RefreshTokens implements RequestedStep<RefreshTokens.Inputs>, ScriptStep {
+public final class RefreshTokens implements Step<RefreshTokens.Inputs>, ScriptStep {
     private static final String TOKEN_KEY = "TOKEN_KEY";
 
     public record Inputs() {}

@@ -4,9 +4,8 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubernetes.CredentialUsers.TokenPod;
-import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Restarts the workloads whose pods use the API and are older than the published credential. Clients read CAs only once. The
  * pod network, kube-proxy and DNS must not restart together, so workloads take turns. */
-public final class RestartWorkloads implements ClusterStep<RestartWorkloads.Inputs> {
+public final class RestartWorkloads implements Step<RestartWorkloads.Inputs> {
     private static final List<String> SYSTEM = List.of("kube-system", "kube-flannel");
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
@@ -27,12 +26,6 @@ public final class RestartWorkloads implements ClusterStep<RestartWorkloads.Inpu
     @Override
     public String title() {
         return "restart workloads";
-    }
-
-    /** No difference requires this step. Operations plan it with {@link #planned}. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view) {
-        return Optional.empty();
     }
 
     public Optional<PlannedStep> planned(boolean allNamespaces) {

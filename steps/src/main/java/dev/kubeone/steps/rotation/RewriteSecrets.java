@@ -5,13 +5,13 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Encrypts all Secrets with the key in use. It cannot be skipped, because removing the other key would lose them. */
-public final class RewriteSecrets implements RequestedStep<RewriteSecrets.Inputs>, ScriptStep {
+public final class RewriteSecrets implements Step<RewriteSecrets.Inputs>, ScriptStep {
 
     public record Inputs(String keySet) {}
 

@@ -1,13 +1,12 @@
 package dev.kubeone.steps.sequence;
 
-import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
-import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.workloads.AwaitSystemWorkloads;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /** The check that ends a run after which the system's pods have to recover. */
 public final class AfterOutage {
@@ -16,27 +15,21 @@ public final class AfterOutage {
 
     private AfterOutage() {}
 
-    public static Stream<Step<?>> steps() {
-        return Stream.of(WORKLOADS);
+    /** Adds nothing unless the run waits for the API, because other repairs may leave it unavailable. */
+    public static Phase awaitWorkloads() {
+        return awaitWorkloads(observed -> Optional.empty());
     }
 
-    /** Adds nothing unless the outline waits for the API, because other repairs may leave it unavailable. */
-    public static void outline(ClusterView view, OutlineBuilder outline) {
-        if (outline.steps().anyMatch(step -> step.name().equals(API_GATE))) {
-            add(outline, WORKLOADS.needed(view));
-        }
-    }
-
-    /** For a run that replaces a node or the cluster's data, whether or not the API was available. */
-    public static void outline(OutlineBuilder outline, String why) {
-        add(outline, WORKLOADS.planned(why));
-    }
-
-    private static void add(OutlineBuilder outline, Optional<PlannedStep> gate) {
-        outline.stage("Wait for the system workloads")
-                .lane("cluster")
-                .planned(gate)
-                .end()
-                .end();
+    /** @param outage why a run that observed this view waits in any case, as after replacing a node or the cluster's data */
+    public static Phase awaitWorkloads(Function<ClusterView, Optional<String>> outage) {
+        return Phase.of("wait for the system workloads", List.of(WORKLOADS), (view, outline) -> {
+            var lane = outline.stage("Wait for the system workloads").lane("cluster");
+            var why = outage.apply(outline.observed());
+            if (why.isPresent()) {
+                lane.add(WORKLOADS.planned(why.get()));
+            } else if (outline.containsAny(step -> step.name().equals(API_GATE))) {
+                lane.add(WORKLOADS.needed(view));
+            }
+        });
     }
 }

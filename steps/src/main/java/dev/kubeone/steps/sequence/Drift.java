@@ -8,9 +8,10 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.drain.Drained;
 import dev.kubeone.steps.feature.Feature;
-import dev.kubeone.steps.feature.Phase;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ClusterStep;
@@ -18,6 +19,7 @@ import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.versions.PendingUpgrade;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Plans the repair of drift on nodes and in the cluster. Drift that the run does not fix is reported as a finding.
@@ -25,61 +27,72 @@ import java.util.Optional;
  */
 public final class Drift {
     /** The phases in execution order. */
-    private static final List<Phase> ON_HOSTS =
-            List.of(Phase.PREPARE, Phase.RESTORE, Phase.CONTROL_PLANE, Phase.MEMBER);
+    private static final List<HostPhase> ON_HOSTS =
+            List.of(HostPhase.PREPARE, HostPhase.RESTORE, HostPhase.CONTROL_PLANE, HostPhase.MEMBER);
 
     /** A host that leaves gets only what the joining control planes inherit. */
-    private static final List<Phase> ON_STAND_INS = List.of(Phase.RESTORE, Phase.CONTROL_PLANE);
+    private static final List<HostPhase> ON_STAND_INS = List.of(HostPhase.RESTORE, HostPhase.CONTROL_PLANE);
 
-    private final CheckControlPlane gate;
+    private static final CheckControlPlane GATE = new CheckControlPlane();
+
     private final ClusterView view;
     private final OutlineBuilder outline;
-    private final boolean moved;
+    private final boolean upgraded;
 
-    /**
-     * @param view the view before this part of the plan
-     * @param moved whether an earlier part upgraded the control plane nodes and planned a gate after each
-     */
-    public Drift(CheckControlPlane gate, ClusterView view, OutlineBuilder outline, boolean moved) {
-        this.gate = gate;
+    private Drift(ClusterView view, OutlineBuilder outline, boolean upgraded) {
         this.view = view;
         this.outline = outline;
-        this.moved = moved;
+        this.upgraded = upgraded;
     }
 
-    public void outline() {
-        hosts();
-        afterJoins();
-        cluster();
-        if (view.facts().api().reachable()) {
-            new MachineStages(view, outline).outline();
-        }
+    /** Makes the following phases repair every kind of drift, whatever the request selects. */
+    public static Phase fixEveryKind() {
+        return Phase.viewing("fix every kind of drift", ClusterView::fixingAll);
     }
 
-    /** Plans the repairs on hosts. */
-    public void hosts() {
-        allControlPlanes(Phase.TRUST, "Renew expired or untrusted certificates");
-        allControlPlanes(Phase.BEFORE_CONTROL_PLANES, "Decrypt Secrets in etcd");
+    /** @param upgrades whether a run that observed this view first upgrades the control planes, with a gate after each */
+    public static Phase configureNodes(Predicate<ClusterView> upgrades) {
+        return Phase.of(
+                        "configure the nodes",
+                        List.of(GATE),
+                        (view, outline) -> new Drift(view, outline, upgrades.test(outline.observed())).hosts())
+                .using(Drained.STEPS)
+                .sharing(Features.steps())
+                .onNodes();
+    }
+
+    /** Follows the joins, because it needs all members. Stand-ins would restart theirs only to leave. */
+    public static Phase protectEtcd() {
+        return Phase.of("protect the etcd members", List.of(GATE), (view, outline) -> {
+                    var joined = view.without(new LeavingHosts(view).successors());
+                    new Drift(joined, outline, false).allControlPlanes(HostPhase.AFTER_JOINS, "Protect etcd members");
+                })
+                .sharing(Features.onHosts(HostPhase.AFTER_JOINS))
+                .when(view -> view.toInitialise().isEmpty() && view.standIns().isEmpty());
+    }
+
+    /** A new cluster gets its addons while its hosts join. */
+    public static Phase reconcileAddons() {
+        return Phase.of("reconcile the addons", List.of(), (view, outline) -> new Drift(view, outline, false).cluster())
+                .sharing(Features.onCluster())
+                .onNodes()
+                .when(view ->
+                        view.toInitialise().isEmpty() && view.facts().api().reachable());
+    }
+
+    private void hosts() {
+        allControlPlanes(HostPhase.TRUST, "Renew expired or untrusted certificates");
+        allControlPlanes(HostPhase.BEFORE_CONTROL_PLANES, "Decrypt Secrets in etcd");
         hosts("control planes", view.controlPlanesLeaderFirst());
-        allControlPlanes(Phase.AFTER_CONTROL_PLANES, "Encrypt Secrets in etcd");
+        allControlPlanes(HostPhase.AFTER_CONTROL_PLANES, "Encrypt Secrets in etcd");
         hosts("workers", view.workers());
     }
 
-    /** Plans the repairs that need all etcd members. */
-    public void afterJoins() {
-        // Stand-ins would restart their members only to leave.
-        if (view.standIns().isEmpty()) {
-            allControlPlanes(Phase.AFTER_JOINS, "Protect etcd members");
-        }
-    }
-
     private void hosts(String which, List<HostView> hosts) {
-        var stage = outline.stage("Reconcile " + which);
-        var oneByOne = stage.lane(which + ", one by one");
+        var oneByOne = outline.stage("Reconcile " + which).lane(which + ", one by one");
         for (var host : hosts.stream().filter(Drift::isNode).toList()) {
             awaitedUpgrade(host).ifPresentOrElse(outline::found, () -> host(oneByOne, host));
         }
-        oneByOne.end().end();
     }
 
     /** Only an upgrade may change such a node. Repairing its packages would skip the upgrade's guards and steps. */
@@ -109,15 +122,13 @@ public final class Drift {
                         host.name(),
                         placed.step().title());
                 // An upgrade may have planned the step already, within its own drain.
-                var pending = fix.filter(step -> !outline.does(step));
+                var pending = fix.filter(step -> !outline.contains(step));
                 interrupts |= pending.filter(PlannedStep::mayInterrupt).isPresent();
-                pending.ifPresent(
-                        step -> Drained.around(view, host, placed.step(), step).forEach(oneByOne::planned));
+                pending.ifPresent(step -> oneByOne.add(Drained.withDrainIfNeeded(view, host, placed.step(), step)));
             }
         }
         if (interrupts && host.controlPlane()) {
-            oneByOne.planned(
-                    moved ? gate.planned(view, host, members(), "drift") : gate.planned(view, host, members()));
+            oneByOne.add(upgraded ? GATE.planned(view, host, members(), "drift") : GATE.planned(view, host, members()));
         }
     }
 
@@ -126,9 +137,8 @@ public final class Drift {
      * nodes can decrypt them. Members that no longer trust each other recover together, so they share one gate after
      * the last node.
      */
-    private void allControlPlanes(Phase phase, String title) {
-        var stage = outline.stage(title);
-        var oneByOne = stage.lane("control planes, one by one");
+    private void allControlPlanes(HostPhase phase, String title) {
+        var oneByOne = outline.stage(title).lane("control planes, one by one");
         var last = Optional.<PlannedStep>empty();
         for (var host : view.controlPlanesLeaderFirst()) {
             for (var placed : placed(phase)) {
@@ -136,32 +146,27 @@ public final class Drift {
                 var needed = step.needed(view, host);
                 if (needed.isPresent() && host.observed()) {
                     var fix = fix(placed.feature().drift(), needed, host.name(), step.title());
-                    var check = fix.flatMap(planned -> gate.planned(view, host, members(), step.name()));
-                    oneByOne.planned(fix);
-                    if (phase == Phase.TRUST) {
+                    var check = fix.flatMap(planned -> GATE.planned(view, host, members(), step.name()));
+                    oneByOne.add(fix);
+                    if (phase == HostPhase.TRUST) {
                         last = check.isPresent() ? check : last;
                     } else {
-                        oneByOne.planned(check);
+                        oneByOne.add(check);
                     }
                 }
             }
         }
-        oneByOne.planned(last).end().end();
+        oneByOne.add(last);
     }
 
-    /** Plans the repairs of cluster objects. */
-    public void cluster() {
-        if (!view.facts().api().reachable()) {
-            return;
-        }
+    private void cluster() {
         var lane = outline.stage("Reconcile addons").lane("addons");
         Features.ALL.forEach(feature -> feature.onCluster().forEach(step -> cluster(lane, feature.drift(), step)));
-        lane.end().end();
     }
 
     private void cluster(OutlineBuilder.LaneBuilder lane, DriftKind kind, ClusterStep<?> step) {
         var needed = step.all(view);
-        needed.forEach(each -> lane.planned(fix(kind, Optional.of(each), PlannedStep.CLUSTER, step.title())));
+        needed.forEach(each -> lane.add(fix(kind, Optional.of(each), PlannedStep.CLUSTER, step.title())));
         if (needed.isEmpty() && step.wanted(view)) {
             outline.kept(PlannedStep.CLUSTER, step.title());
         }
@@ -197,7 +202,7 @@ public final class Drift {
         return host.observed() && host.member();
     }
 
-    private static List<Placed> placed(Phase phase) {
+    private static List<Placed> placed(HostPhase phase) {
         return Features.ALL.stream()
                 .flatMap(feature -> feature.onHosts().stream()
                         .filter(on -> on.phase() == phase)

@@ -10,8 +10,8 @@ import dev.kubeone.steps.endpoint.PublishEndpoint;
 import dev.kubeone.steps.endpoint.RecordEndpoint;
 import dev.kubeone.steps.endpoint.SameEndpoint;
 import dev.kubeone.steps.machines.ReplaceMachines;
-import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.SequenceSteps;
+import dev.kubeone.steps.machines.RollOutMachines;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.os.PrepareOs;
 import dev.kubeone.steps.pki.RenewCertificates;
 import dev.kubeone.steps.plan.ClusterView;
@@ -26,19 +26,7 @@ import java.util.stream.Stream;
  * certificates stay valid for the old one.
  */
 public final class EndpointChange {
-    private final SequenceSteps own = new SequenceSteps();
-    private final RenewCertificates certificates = own.add(new RenewCertificates());
-    private final PrepareOs os = own.add(new PrepareOs());
-    private final ConfigureBalancer balancer = own.add(new ConfigureBalancer());
-    private final CheckEndpoint check = own.add(new CheckEndpoint());
-    private final MoveKubeconfigs move = own.add(new MoveKubeconfigs());
-    private final PublishEndpoint publish = own.add(new PublishEndpoint());
-    private final ReplaceMachines machines = own.add(new ReplaceMachines());
-    private final RecordEndpoint record = own.add(new RecordEndpoint());
-
-    public Stream<Step<?>> steps() {
-        return own.stream();
-    }
+    private EndpointChange() {}
 
     /** Whether the endpoint differs and can be changed. If it cannot, {@link SameEndpoint} blocks the run. */
     public static boolean due(ClusterView view) {
@@ -58,37 +46,58 @@ public final class EndpointChange {
                 .toList();
     }
 
-    public void outline(ClusterView view, OutlineBuilder outline) {
-        if (!due(view)) {
-            return;
-        }
-        var previous = PreviousEndpoints.of(view);
-        var nodes = view.hosts().stream().filter(HostView::member).toList();
-        var first = view.firstControlPlane().orElseThrow();
+    public static Phase changeEndpoint() {
+        return Phase.group("change the API endpoint", extendCertificates(), prepareEndpoint(), moveNodes())
+                .when(EndpointChange::due);
+    }
 
-        var names =
-                outline.stage("Add the new API endpoint to the certificates").lane("control planes, one by one");
-        var kept = previous.stream().map(PreviousEndpoints::host).toList();
-        nodes.forEach(host -> names.planned(certificates.needed(view, host, kept)));
-        names.end().end();
+    private static Phase extendCertificates() {
+        var renew = new RenewCertificates();
+        return Phase.of("add the endpoint to the certificates", List.of(renew), (view, outline) -> {
+            var lane = outline.stage("Add the new API endpoint to the certificates")
+                    .lane("control planes, one by one");
+            var kept = PreviousEndpoints.of(view).stream()
+                    .map(PreviousEndpoints::host)
+                    .toList();
+            nodes(view).forEach(host -> lane.add(renew.needed(view, host, kept)));
+        });
+    }
 
-        // The firewall rules and the proxy exceptions depend on the endpoint.
-        var start = outline.stage("Prepare the new API endpoint");
-        nodes.forEach(host -> start.lane(host.name())
-                .planned(os.needed(view, host))
-                .planned(balancer.needed(view, host).filter(any -> balancer.wanted(view, host)))
-                .end());
-        start.end();
+    /** The firewall rules and the proxy exceptions depend on the endpoint. */
+    private static Phase prepareEndpoint() {
+        var os = new PrepareOs();
+        var balancer = new ConfigureBalancer();
+        var check = new CheckEndpoint();
+        return Phase.of("prepare and check the endpoint", List.of(os, balancer, check), (view, outline) -> {
+            var stage = outline.stage("Prepare the new API endpoint");
+            for (var host : nodes(view)) {
+                stage.lane(host.name())
+                        .add(os.needed(view, host))
+                        .add(balancer.needed(view, host).filter(any -> balancer.wanted(view, host)));
+            }
+            outline.stage("Check the new API endpoint").eachHost(nodes(view), host -> check.planned(view, host));
+        });
+    }
 
-        var checks = outline.stage("Check the new API endpoint");
-        nodes.forEach(host ->
-                checks.lane(host.name()).planned(check.planned(view, host)).end());
-        checks.end();
+    private static Phase moveNodes() {
+        var move = new MoveKubeconfigs();
+        var publish = new PublishEndpoint();
+        var machines = new ReplaceMachines();
+        var record = new RecordEndpoint();
+        var steps = List.<Step<?>>of(move, publish, machines, new RollOutMachines(), record);
+        return Phase.of("move the nodes to the endpoint", steps, (view, outline) -> {
+            var previous = PreviousEndpoints.of(view);
+            var first = view.firstControlPlane().orElseThrow();
+            var lane = outline.stage("Move to the new API endpoint").lane("one by one");
+            nodes(view).forEach(host -> lane.add(move.planned(view, host, previous)));
+            lane.add(publish.planned(view, first));
+            machines.planned(view, "machines receive the endpoint when they join")
+                    .forEach(lane::add);
+            lane.add(record.planned(view, first, previous));
+        });
+    }
 
-        var lane = outline.stage("Move to the new API endpoint").lane("one by one");
-        nodes.forEach(host -> lane.planned(move.planned(view, host, previous)));
-        lane.planned(publish.planned(view, first));
-        machines.planned(view, "machines receive the endpoint when they join").forEach(lane::planned);
-        lane.planned(record.planned(view, first, previous)).end().end();
+    private static List<HostView> nodes(ClusterView view) {
+        return view.hosts().stream().filter(HostView::member).toList();
     }
 }

@@ -9,6 +9,7 @@ import dev.kubeone.steps.plan.Problem;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Decides which of the nodes that are not in the manifest a run removes. */
@@ -48,6 +49,23 @@ public final class LeavingHosts {
     /** Returns the hosts that the run removes. */
     public List<HostView> removed() {
         return view.leaving().stream().filter(host -> whyStays(host).isEmpty()).toList();
+    }
+
+    /** Returns the new control planes that join in turn with the removal of the old ones. */
+    public List<HostView> successors() {
+        return removed().stream().anyMatch(host -> host.controlPlane() && !hasLeftEtcd(view, host))
+                ? view.joining().stream().filter(HostView::controlPlane).toList()
+                : List.of();
+    }
+
+    /** Returns the other new hosts, with those that a canceled run has joined, which may not have passed their checks. */
+    public List<HostView> joinedBeforeRemovals() {
+        var added = removed().isEmpty()
+                ? Set.<String>of()
+                : Set.copyOf(view.facts().former().added());
+        var earlier = view.hosts().stream().filter(host -> host.member() && added.contains(host.name()));
+        return Stream.concat(view.without(successors()).joining().stream(), earlier)
+                .toList();
     }
 
     /** Returns why an unlisted node is kept, as a sentence suffix, or empty if it is removed. */

@@ -10,6 +10,7 @@ import dev.kubeone.steps.machines.MachineScope;
 import dev.kubeone.steps.machines.RemoveMachines;
 import dev.kubeone.steps.machines.WantedMachines;
 import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,12 +25,21 @@ public final class MachineStages {
     private final ClusterView view;
     private final OutlineBuilder outline;
 
-    public MachineStages(ClusterView view, OutlineBuilder outline) {
+    private MachineStages(ClusterView view, OutlineBuilder outline) {
         this.view = view;
         this.outline = outline;
     }
 
-    public void outline() {
+    public static Phase rollOutMachines() {
+        return Phase.of(
+                        "roll out the machines",
+                        Features.onMachines(),
+                        (view, outline) -> new MachineStages(view, outline).outline())
+                .when(view ->
+                        view.toInitialise().isPresent() || view.facts().api().reachable());
+    }
+
+    private void outline() {
         var steps = steps();
         if (!view.fixes(DriftKind.machines)) {
             steps.values().forEach(pool -> found(pool.get(0)));
@@ -57,23 +67,9 @@ public final class MachineStages {
         var stage = outline.stage("Roll out machines");
         var oneByOne = stage.lane("MachineDeployments, one by one");
         steps.forEach((pool, all) -> {
-            if (there(pool)) {
-                all.forEach(oneByOne::planned);
-            }
+            var exists = view.facts().api().machineDeployment(pool.name()).isPresent();
+            (exists ? oneByOne : stage.lane(pool.name())).add(all);
         });
-        oneByOne.end();
-        steps.forEach((pool, all) -> {
-            if (!there(pool)) {
-                var lane = stage.lane(pool.name());
-                all.forEach(lane::planned);
-                lane.end();
-            }
-        });
-        stage.end();
-    }
-
-    private boolean there(Subject pool) {
-        return view.facts().api().machineDeployment(pool.name()).isPresent();
     }
 
     /** Reports MachineDeployments that were removed from the manifest or are unmanaged. */

@@ -12,9 +12,6 @@ import java.util.Optional;
  */
 public interface ClusterStep<I extends Record> extends Step<I> {
 
-    /** The title that plans show: a verb phrase. */
-    String title();
-
     /** Returns the planned step with its reason, or empty if the cluster is up to date. Has no side effects. */
     Optional<PlannedStep> needed(ClusterView view);
 

@@ -36,31 +36,31 @@ public final class Need<I extends Record> {
     }
 
     /** @param differences the reasons for the step; at least one */
-    public static <I extends Record> Need<I> of(HostStep<I> step, HostView host, List<Difference> differences) {
+    public static <I extends Record> Need<I> of(Step<I> step, HostView host, List<Difference> differences) {
         var subject = host.controlPlane() ? Subject.controlPlane(host.name()) : Subject.worker(host.name());
         return new Need<>(step, step.title(), host.name(), subject, differences);
     }
 
-    public static <I extends Record> Need<I> of(HostStep<I> step, HostView host, Difference... differences) {
+    public static <I extends Record> Need<I> of(Step<I> step, HostView host, Difference... differences) {
         return of(step, host, List.of(differences));
     }
 
     /** For a reason that is not a difference between values. */
-    public static <I extends Record> Need<I> of(HostStep<I> step, HostView host, String because) {
+    public static <I extends Record> Need<I> of(Step<I> step, HostView host, String because) {
         return of(step, host, Difference.because(because));
     }
 
     /** @param differences the reasons for the step; at least one */
-    public static <I extends Record> Need<I> of(ClusterStep<I> step, List<Difference> differences) {
+    public static <I extends Record> Need<I> of(Step<I> step, List<Difference> differences) {
         return new Need<>(step, step.title(), PlannedStep.CLUSTER, Subject.WHOLE_CLUSTER, differences);
     }
 
-    public static <I extends Record> Need<I> of(ClusterStep<I> step, Difference... differences) {
+    public static <I extends Record> Need<I> of(Step<I> step, Difference... differences) {
         return of(step, List.of(differences));
     }
 
     /** For a reason that is not a difference between values. */
-    public static <I extends Record> Need<I> of(ClusterStep<I> step, String because) {
+    public static <I extends Record> Need<I> of(Step<I> step, String because) {
         return of(step, Difference.because(because));
     }
 
@@ -132,7 +132,7 @@ public final class Need<I extends Record> {
     }
 
     /** Returns the ID of a host step that has no suffix. */
-    public static String id(String host, HostStep<?> step) {
+    public static String id(String host, Step<?> step) {
         return host + "/" + step.name();
     }
 

@@ -8,7 +8,8 @@ import java.lang.reflect.ParameterizedType;
  * A retryable unit of work.
  *
  * <p>A step must be idempotent and take everything it needs from its inputs. If the host or cluster is up to date, it
- * must change nothing and report that in its result.
+ * must change nothing and report that in its result. If an observed difference requires it, it is a {@link HostStep} or a
+ * {@link ClusterStep}. Otherwise a phase requests it through a method of its own.
  *
  * @param <I> the inputs: a nested record {@code Inputs} whose components are the script's variables; see {@link
  *     InputCodec}
@@ -23,7 +24,10 @@ public interface Step<I extends Record> {
         return getClass().getSimpleName();
     }
 
-    /** The type argument with which the class implements {@link HostStep} or {@link ClusterStep}, its first interface. */
+    /** The title that plans show: a verb phrase. */
+    String title();
+
+    /** The type argument of the class's first interface: this one, {@link HostStep} or {@link ClusterStep}. */
     @SuppressWarnings("unchecked") // that argument is I
     default Class<I> inputType() {
         return (Class<I>) ((ParameterizedType) getClass().getGenericInterfaces()[0]).getActualTypeArguments()[0];

@@ -6,13 +6,13 @@ import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Checks that a rebooted host has a new boot ID, runs its new kernel, and has the mounts that it had before. */
-public final class CheckBoot implements RequestedStep<CheckBoot.Inputs>, ScriptStep {
+public final class CheckBoot implements Step<CheckBoot.Inputs>, ScriptStep {
 
     public record Inputs(String request) {}
 

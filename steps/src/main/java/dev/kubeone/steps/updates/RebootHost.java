@@ -11,8 +11,8 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reboots a host and waits for it. The host records its boot ID first, so that no retry reboots it a second time. */
-public final class RebootHost implements RequestedStep<RebootHost.Inputs>, ScriptStep {
+public final class RebootHost implements Step<RebootHost.Inputs>, ScriptStep {
     /** For the handover, and the script's own limit on the shutdown. */
     private static final int SHUTDOWN_SECONDS = 900;
 

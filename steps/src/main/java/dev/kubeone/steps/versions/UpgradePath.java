@@ -48,7 +48,7 @@ public record UpgradePath(List<Hop> hops, List<Integer> unknown) {
         var versions = new ArrayList<KubernetesVersion>();
         var unknown = new ArrayList<Integer>();
         for (var minor : between) {
-            passing(view, minor).ifPresentOrElse(versions::add, () -> unknown.add(minor));
+            intermediate(view, minor).ifPresentOrElse(versions::add, () -> unknown.add(minor));
         }
         versions.add(target);
         return new UpgradePath(hops(versions, oldestKubelet(view)), unknown);
@@ -94,7 +94,7 @@ public record UpgradePath(List<Hop> hops, List<Integer> unknown) {
      * Returns the version for an intermediate release: from the manifest, or else the latest known, but never older
      * than a running one.
      */
-    private static Optional<KubernetesVersion> passing(ClusterView view, int minor) {
+    private static Optional<KubernetesVersion> intermediate(ClusterView view, int minor) {
         if (KubernetesReleases.bundled().newest(minor - 1).isEmpty()) {
             // The oldest known release is only a starting point.
             return Optional.empty();

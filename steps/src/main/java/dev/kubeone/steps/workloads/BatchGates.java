@@ -12,8 +12,8 @@ public final class BatchGates {
     private final CheckHttp http = new CheckHttp();
     private final CheckJob job = new CheckJob();
 
-    public Stream<Step<?>> steps() {
-        return Stream.of(workloads, http, job);
+    public List<Step<?>> steps() {
+        return List.of(workloads, http, job);
     }
 
     /** The manifest's gates. One that already fails before a rollout cannot validate it. */

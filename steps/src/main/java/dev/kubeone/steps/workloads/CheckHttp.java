@@ -6,8 +6,8 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.kubernetes.ServiceUrl;
 import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
 import java.net.URI;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A gate that waits until a URL from the manifest returns the expected status several times in a row. */
-public final class CheckHttp implements ClusterStep<CheckHttp.Inputs> {
+public final class CheckHttp implements Step<CheckHttp.Inputs> {
     /**
      * @param expect the expected status code
      * @param domain the cluster's Service domain
@@ -33,12 +33,6 @@ public final class CheckHttp implements ClusterStep<CheckHttp.Inputs> {
     @Override
     public String title() {
         return "check over HTTP";
-    }
-
-    /** Never planned from facts. The gate runs only before the first batch and after each batch. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view) {
-        return Optional.empty();
     }
 
     /** @param at the position in the plan as one word, such as "batch" */

@@ -7,8 +7,8 @@ import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.pods.JobRun;
 import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** A gate that waits until a Kubernetes Job from the manifest succeeds. Retrying the step recreates a failed Job. */
-public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
+public final class CheckJob implements Step<CheckJob.Inputs> {
     /** Names used as labels are limited to 63 characters, and a number is appended. */
     private static final int NAME_LENGTH = 55;
 
@@ -31,12 +31,6 @@ public final class CheckJob implements ClusterStep<CheckJob.Inputs> {
     @Override
     public String title() {
         return "run a Job";
-    }
-
-    /** Never planned from facts. The gate runs only before the first batch and after each batch. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view) {
-        return Optional.empty();
     }
 
     /** @param at the position in the plan as one word, such as "batch" */

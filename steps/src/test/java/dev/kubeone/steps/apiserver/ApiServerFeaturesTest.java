@@ -16,7 +16,7 @@ import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.index.FilesTransferred;
-import dev.kubeone.steps.operation.install.InstallSequence;
+import dev.kubeone.steps.operation.install.InstallOperation;
 import dev.kubeone.steps.operation.reconcile.ReconcileOperation;
 import dev.kubeone.steps.plan.ClusterView;
 import java.util.HashMap;
@@ -57,7 +57,7 @@ class ApiServerFeaturesTest {
 
     private static List<PlannedStep> apply(ClusterView view) {
         return lanes(new ReconcileOperation()
-                        .sequence().outline(fixing(view)).stages().stream().flatMap(stage -> stage.lanes().stream()))
+                        .outline(fixing(view)).stages().stream().flatMap(stage -> stage.lanes().stream()))
                 .filter(step -> STEPS.contains(step.name()))
                 .toList();
     }
@@ -237,7 +237,8 @@ class ApiServerFeaturesTest {
         var manifest =
                 Example.manifest().toBuilder().features(encrypted(true, "")).build();
         var view = Example.wanted(manifest, Example.facts(manifest, f -> f));
-        var init = lanes(new InstallSequence().outline(view).stages().stream().flatMap(stage -> stage.lanes().stream()))
+        var init = lanes(
+                        new InstallOperation().outline(view).stages().stream().flatMap(stage -> stage.lanes().stream()))
                 .filter(step -> step.name().equals("KubeadmInit"))
                 .findFirst()
                 .orElseThrow();

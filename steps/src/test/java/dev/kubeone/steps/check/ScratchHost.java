@@ -10,7 +10,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.planner.Planner;
 import dev.kubeone.steps.scripts.Script;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -8,7 +8,7 @@ import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.UpgradeExample;
-import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.planner.Planner;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.planner.Operations;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -13,7 +13,7 @@ import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
-import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.planner.Planner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -51,7 +51,7 @@ public final class AddedApiServerFeature implements Function<Path, Map<String, S
 
     private static PlannedStep plan(ClusterView view) {
         return new ReconcileOperation()
-                .sequence().outline(view).stages().stream()
+                .outline(view).stages().stream()
                         .flatMap(stage -> stage.lanes().stream())
                         .flatMap(lane -> lane.steps().stream())
                         .filter(step -> step.id().equals("cp-1/ConfigureApiServer"))

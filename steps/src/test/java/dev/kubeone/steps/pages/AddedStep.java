@@ -3,8 +3,8 @@ package dev.kubeone.steps.pages;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.index.Features;
-import dev.kubeone.steps.operation.Operations;
-import dev.kubeone.steps.operation.install.InstallSequence;
+import dev.kubeone.steps.operation.install.InstallOperation;
+import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContract;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ public final class AddedStep implements Function<Path, Map<String, String>> {
         var contract = new StepContract(sources);
         var manifest = Example.manifest();
         var view = Example.wanted(manifest, Example.facts(manifest, AddedStep::late));
-        var planned = new InstallSequence()
+        var planned = new InstallOperation()
                 .outline(view).stages().stream()
                         .flatMap(stage -> stage.lanes().stream())
                         .flatMap(lane -> lane.steps().stream())
@@ -33,7 +33,7 @@ public final class AddedStep implements Function<Path, Map<String, String>> {
                 "unread", contract.unread(step).toString(),
                 "variants", contract.variants((ScriptStep) step).toString(),
                 "steps",
-                        String.valueOf(Features.steps()
+                        String.valueOf(Features.steps().stream()
                                 .filter(each -> each.name().equals(NAME))
                                 .count()),
                 "title", planned.title(),

@@ -8,8 +8,8 @@ import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.UpgradeExample;
-import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.operation.reconcile.ReconcileOperation;
+import dev.kubeone.steps.planner.Planner;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,7 @@ class CertificatesTest {
 
     private static List<PlannedStep> steps(UpgradeExample cluster) {
         return new ReconcileOperation()
-                .sequence().outline(cluster.wanted().fixingAll()).stages().stream()
+                .outline(cluster.wanted().fixingAll()).stages().stream()
                         .flatMap(stage -> stage.lanes().stream())
                         .flatMap(lane -> lane.steps().stream())
                         .toList();
@@ -68,8 +68,7 @@ class CertificatesTest {
                 .contains("CheckControlPlane")
                 .doesNotContain("AwaitSystemWorkloads");
         var onlyReported = cluster().certificatesHold(-5).withoutApi().wanted();
-        assertThat(new ReconcileOperation().sequence().outline(onlyReported).stages())
-                .isEmpty();
+        assertThat(new ReconcileOperation().outline(onlyReported).stages()).isEmpty();
     }
 
     /** Clients that trust the cluster CA reject this API server, so renewal must work without the API. */

@@ -19,7 +19,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
-import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.Outline;
 import dev.kubeone.steps.operation.apply.ApplyOperation;
 import dev.kubeone.steps.operation.reconcile.ReconcileOperation;
 import dev.kubeone.steps.plan.ClusterView;
@@ -72,7 +72,6 @@ class LeavingHostsTest {
                 .with(RunOptions.of(new RunKind.ApplyOptions(Set.of(), true)));
 
         var outline = new ApplyOperation()
-                .sequence()
                 .outline(ClusterView.of(asked, new ClusterFacts(hosts, seen.api()), OsCatalog.shipped()));
 
         assertThat(steps(outline)).map(PlannedStep::id).containsSubsequence("cp-4/JoinControlPlane", "cp-3/ResetHost");
@@ -99,7 +98,7 @@ class LeavingHostsTest {
                 DesiredCluster.of(FEWER, Example.COMPONENTS),
                 facts(UpgradeExample.at("1.34.4"), ETCD),
                 OsCatalog.shipped());
-        var outline = new ReconcileOperation().sequence().outline(view);
+        var outline = new ReconcileOperation().outline(view);
 
         assertThat(leaving(outline)).isEmpty();
         assertThat(unknown(outline))
@@ -171,10 +170,10 @@ class LeavingHostsTest {
         assertThat(unknown(outline)).hasSize(3).allMatch(what -> what.contains("192.0.2.99 is unreachable"));
     }
 
-    private static Sequence.Outline outline(KubeOneCluster manifest, ClusterFacts facts) {
+    private static Outline outline(KubeOneCluster manifest, ClusterFacts facts) {
         var asked = DesiredCluster.of(manifest, Example.COMPONENTS)
                 .with(RunOptions.of(new RunKind.ApplyOptions(Set.of(), true)));
-        return new ReconcileOperation().sequence().outline(ClusterView.of(asked, facts, OsCatalog.shipped()));
+        return new ApplyOperation().outline(ClusterView.of(asked, facts, OsCatalog.shipped()));
     }
 
     /** Returns the example's facts with node addresses filled in. */
@@ -200,7 +199,7 @@ class LeavingHostsTest {
         return node.toBuilder().addresses(address).build();
     }
 
-    private static PlannedStep step(Sequence.Outline outline, String id) {
+    private static PlannedStep step(Outline outline, String id) {
         return steps(outline).stream()
                 .filter(step -> step.id().equals(id))
                 .findFirst()
@@ -208,7 +207,7 @@ class LeavingHostsTest {
     }
 
     /** Returns only the part of the outline that removes hosts, ignoring other drift. */
-    private static List<String> leaving(Sequence.Outline outline) {
+    private static List<String> leaving(Outline outline) {
         return outline.stages().stream()
                 .filter(stage -> stage.title().startsWith("Remove "))
                 .flatMap(stage -> stage.lanes().stream())
@@ -217,14 +216,14 @@ class LeavingHostsTest {
                 .toList();
     }
 
-    private static List<PlannedStep> steps(Sequence.Outline outline) {
+    private static List<PlannedStep> steps(Outline outline) {
         return outline.stages().stream()
                 .flatMap(stage -> stage.lanes().stream())
                 .flatMap(lane -> lane.steps().stream())
                 .toList();
     }
 
-    private static List<String> unknown(Sequence.Outline outline) {
+    private static List<String> unknown(Outline outline) {
         return outline.findings().stream()
                 .filter(finding -> finding.id().contains("/unknown/"))
                 .map(Finding::what)

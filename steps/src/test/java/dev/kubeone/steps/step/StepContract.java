@@ -1,7 +1,7 @@
 package dev.kubeone.steps.step;
 
 import dev.kubeone.catalog.os.OsCatalog;
-import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.scripts.Script;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package dev.kubeone.steps.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.planner.Operations;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,7 +17,6 @@ class StepContractTest {
     static List<Step<?>> steps() {
         var byName = new TreeMap<String, Step<?>>();
         Operations.steps().forEach(step -> byName.put(step.name(), step));
-        byName.put("RecordCompletion", Operations.step("RecordCompletion"));
         return List.copyOf(byName.values());
     }
 

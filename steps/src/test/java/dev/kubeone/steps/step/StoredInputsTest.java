@@ -2,7 +2,7 @@ package dev.kubeone.steps.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.steps.operation.Operations;
+import dev.kubeone.steps.planner.Operations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

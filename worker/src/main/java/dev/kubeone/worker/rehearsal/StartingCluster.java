@@ -26,9 +26,9 @@ import dev.kubeone.simulation.SimulatedWorld;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.operation.Operations;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
+import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepClock;
@@ -93,7 +93,7 @@ final class StartingCluster {
         if (KubernetesReleases.bundled().isUpgradeOnly(manifest.versions().kubernetes())) {
             // The guards refuse this release, but simulated hosts can run it.
             var desired = new DesiredCluster(manifest, components, files, RunOptions.NONE).resolvedWith(secrets);
-            Operations.of(RunKind.INSTALL).sequence().outline(ClusterView.of(desired, facts, catalog)).stages().stream()
+            Operations.of(RunKind.INSTALL).outline(ClusterView.of(desired, facts, catalog)).stages().stream()
                     .flatMap(stage -> stage.lanes().stream())
                     .flatMap(lane -> lane.steps().stream())
                     .forEach(this::run);

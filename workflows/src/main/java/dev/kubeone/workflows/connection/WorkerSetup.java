@@ -1,9 +1,7 @@
 package dev.kubeone.workflows.connection;
 
-import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.Names;
-import dev.kubeone.workflows.orchestration.NoticeWorkflowImpl;
-import dev.kubeone.workflows.trust.WorkflowTypes;
+import dev.kubeone.workflows.orchestration.Workflows;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.interceptors.WorkerInterceptor;
 import io.temporal.worker.WorkerDeploymentOptions;
@@ -66,23 +64,9 @@ public final class WorkerSetup {
                         .setMaxWorkflowThreadCount(WORKFLOW_THREADS)
                         .build());
         var worker = factory.newWorker(queue, options(deployment));
-        WorkflowTypes.all().forEach(type -> worker.registerWorkflowImplementationTypes(implementation(type.type())));
+        Workflows.ALL.forEach(worker::registerWorkflowImplementationTypes);
         worker.registerActivitiesImplementations(activities);
         return factory;
-    }
-
-    public static Class<?> workflowOf(RunKind kind) {
-        return implementation(Names.workflowType(kind));
-    }
-
-    /** Looks up the class by name, so that new workflow types need no change here. */
-    private static Class<?> implementation(String type) {
-        var name = NoticeWorkflowImpl.class.getPackageName() + "." + type + "Impl";
-        try {
-            return Class.forName(name);
-        } catch (ClassNotFoundException e) {
-            throw new IllegalStateException(type + " needs the workflow class " + name, e);
-        }
     }
 
     private static WorkerOptions options(Optional<WorkerDeploymentOptions> deployment) {

@@ -32,7 +32,7 @@ final class RunRecord {
     private final RunRequest request;
     private final String runId;
     private final long startedAtMs;
-    private final Phase phase;
+    private final RunPhase phase;
     private final StepRecords steps = new StepRecords();
     private final DecisionLog decisions = new DecisionLog();
     private @Nullable Plan plan;
@@ -54,7 +54,7 @@ final class RunRecord {
         this.request = request.from(null);
         this.runId = carried == null ? newRunId : carried.runId();
         this.startedAtMs = carried == null ? now() : carried.startedAtMs();
-        this.phase = new Phase(startedAtMs);
+        this.phase = new RunPhase(startedAtMs);
         if (carried != null) {
             restore(carried);
         }
@@ -123,7 +123,7 @@ final class RunRecord {
         return startedAtMs;
     }
 
-    Phase phase() {
+    RunPhase phase() {
         return phase;
     }
 

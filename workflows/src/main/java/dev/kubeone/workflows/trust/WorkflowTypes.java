@@ -37,6 +37,7 @@ import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.NoticeWorkflow;
 import dev.kubeone.workflows.contract.PkiArchiveWorkflow;
 import dev.kubeone.workflows.contract.RehearseWorkflow;
+import dev.kubeone.workflows.contract.RunContracts;
 import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
 import dev.kubeone.workflows.contract.ScheduledReconcileWorkflow;
 import dev.kubeone.workflows.contract.SupportWorkflow;
@@ -227,7 +228,7 @@ public final class WorkflowTypes {
     /** A run has no timeout, because it can wait for a decision or a maintenance window. */
     public static WorkflowDescriptor<RunRequest> of(RunKind kind) {
         return new WorkflowDescriptor<>(
-                contractOf(kind),
+                RunContracts.of(kind),
                 RunRequest.class,
                 "plan",
                 request -> toRun(kind, request),
@@ -269,15 +270,6 @@ public final class WorkflowTypes {
             case CREATE, VERIFY -> Role.OPERATE;
             case SET_RECIPIENTS, DELETE, DOWNLOAD, IMPORT, SNAPSHOT, IMPORT_SNAPSHOT -> Role.ADMIN;
         };
-    }
-
-    private static Class<?> contractOf(RunKind kind) {
-        var name = Names.class.getPackageName() + "." + Names.workflowType(kind);
-        try {
-            return Class.forName(name);
-        } catch (ClassNotFoundException e) {
-            throw new IllegalStateException(kind + " needs the workflow interface " + name, e);
-        }
     }
 
     private static <I> WorkflowDescriptor<I> declare(

@@ -5,13 +5,13 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.RequestedStep;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Deletes old copies of etcd's data, and checks the space for the new ones before anything stops. */
-public final class PruneKeptData implements RequestedStep<PruneKeptData.Inputs>, ScriptStep {
+public final class PruneKeptData implements Step<PruneKeptData.Inputs>, ScriptStep {
     public record Inputs(String work, String kept, long snapshotBytes, boolean survivor) {}
 
     @Override

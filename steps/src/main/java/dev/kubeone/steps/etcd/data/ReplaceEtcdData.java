@@ -2,29 +2,22 @@ package dev.kubeone.steps.etcd.data;
 
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Moves the prepared data into place and keeps the previous data. */
-public final class ReplaceEtcdData implements HostStep<ReplaceEtcdData.Inputs>, ScriptStep {
+public final class ReplaceEtcdData implements Step<ReplaceEtcdData.Inputs>, ScriptStep {
 
     public record Inputs(String node, String work, String kept, long generation) {}
 
     @Override
     public String title() {
         return "replace the etcd data";
-    }
-
-    /** No difference requires this step. Operations plan it with {@link #planned}. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        return Optional.empty();
     }
 
     public Optional<PlannedStep> planned(HostView host, Replacement replacement) {

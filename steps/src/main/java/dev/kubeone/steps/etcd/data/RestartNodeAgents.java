@@ -2,29 +2,22 @@ package dev.kubeone.steps.etcd.data;
 
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Restarts the processes on a node that cache the cluster's state, after that state was replaced. */
-public final class RestartNodeAgents implements HostStep<RestartNodeAgents.Inputs>, ScriptStep {
+public final class RestartNodeAgents implements Step<RestartNodeAgents.Inputs>, ScriptStep {
 
     public record Inputs(String node, boolean controlPlane) {}
 
     @Override
     public String title() {
         return "restart the kubelet, kube-proxy, DNS and the pod network";
-    }
-
-    /** No difference requires this step. Operations plan it with {@link #planned}. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        return Optional.empty();
     }
 
     public Optional<PlannedStep> planned(HostView host) {

@@ -2,29 +2,22 @@ package dev.kubeone.steps.etcd.data;
 
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Starts a stopped control plane and waits until it serves. All members must be started in parallel. */
-public final class StartControlPlane implements HostStep<StartControlPlane.Inputs>, ScriptStep {
+public final class StartControlPlane implements Step<StartControlPlane.Inputs>, ScriptStep {
 
     public record Inputs(String work, ExpectedData expected) {}
 
     @Override
     public String title() {
         return "start the control plane";
-    }
-
-    /** No difference requires this step. Operations plan it with {@link #planned}. */
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
-        return Optional.empty();
     }
 
     public Optional<PlannedStep> planned(HostView host, Replacement replacement, ExpectedData expected) {

@@ -3,9 +3,7 @@ package dev.kubeone.steps.etcd.space;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
-import dev.kubeone.steps.step.Step;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Plans the steps that make an etcd with a NOSPACE alarm writable again. None of them uses the Kubernetes API. */
 public final class FullEtcd {
@@ -22,7 +20,7 @@ public final class FullEtcd {
         return steps.stream().flatMap(step -> step.needed(view).stream()).toList();
     }
 
-    public Stream<Step<?>> steps() {
-        return steps.stream().map(step -> step);
+    public List<ClusterStep<?>> steps() {
+        return steps;
     }
 }

@@ -1,13 +1,17 @@
 package dev.kubeone.steps.operation.adopt;
 
+import dev.kubeone.steps.adoption.InheritSettings;
+import dev.kubeone.steps.adoption.Ownership;
+import dev.kubeone.steps.adoption.RecordOwnership;
 import dev.kubeone.steps.etcd.EtcdCheck;
+import dev.kubeone.steps.etcd.SnapshotEtcd;
 import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.losses.LostSettings;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
-import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.versions.NoDowngrade;
@@ -42,12 +46,29 @@ public final class AdoptOperation implements Operation {
     }
 
     @Override
-    public Sequence sequence() {
-        return new AdoptSequence();
+    public Phase phases() {
+        return adoptHosts();
     }
 
     @Override
     public Completion completion(ClusterView view) {
         return Completion.CONVERGED;
+    }
+
+    /** One marked control plane makes the cluster usable, so no host is marked before all have recorded their configuration. */
+    public static Phase adoptHosts() {
+        var snapshot = new SnapshotEtcd();
+        var settings = new InheritSettings();
+        var ownership = new RecordOwnership();
+        return Phase.of("adopt the hosts", List.of(snapshot, settings, ownership), (view, outline) -> {
+            if (Ownership.isForeign(view)) {
+                outline.stage("Back up etcd")
+                        .lane("cluster")
+                        .add(snapshot.planned(view, "keeps the state before the adoption"));
+            }
+            var hosts = Ownership.unmarked(view);
+            outline.stage("Record the existing configuration").eachHost(view, hosts, List.of(settings));
+            outline.stage("Record ownership").eachHost(view, hosts, List.of(ownership));
+        });
     }
 }

@@ -6,9 +6,9 @@ import dev.kubeone.steps.endpoint.PreviousEndpoints;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
-import dev.kubeone.steps.operation.Operations;
-import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.operation.install.InstallOperation;
+import dev.kubeone.steps.operation.reconcile.ReconcileOperation;
 import dev.kubeone.steps.operation.upgrade.UpgradeOperation;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -39,14 +39,15 @@ public final class ApplyOperation implements Operation {
         if (needs.upgrades()) {
             return UpgradeOperation.guards(needs.joins());
         }
-        return needs.joins()
-                ? InstallOperation.guards()
-                : Operations.of(needs.kind()).guards(view);
+        if (needs.joins()) {
+            return InstallOperation.guards();
+        }
+        return needs.creates() ? new InstallOperation().guards(view) : new ReconcileOperation().guards(view);
     }
 
     @Override
     public boolean acceptsForeignCluster(ClusterView view) {
-        return ApplySequence.adopts(view);
+        return ApplyPhases.adopts(view);
     }
 
     /** A change of the endpoint would precede the upgrade. */
@@ -56,8 +57,8 @@ public final class ApplyOperation implements Operation {
     }
 
     @Override
-    public Sequence sequence() {
-        return ApplySequence.toApply();
+    public Phase phases() {
+        return ApplyPhases.all();
     }
 
     @Override

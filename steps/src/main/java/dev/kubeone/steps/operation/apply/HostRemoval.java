@@ -9,23 +9,27 @@ import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.drain.CordonNode;
 import dev.kubeone.steps.drain.DrainNode;
 import dev.kubeone.steps.etcd.SnapshotEtcd;
+import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.firewall.ConfigureFirewall;
+import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.network.CheckNetworkPolicy;
 import dev.kubeone.steps.nodes.RemoveNode;
 import dev.kubeone.steps.nodes.WorkerGroups;
 import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.install.InstallSequence;
+import dev.kubeone.steps.operation.Phase;
+import dev.kubeone.steps.operation.install.JoiningHosts;
 import dev.kubeone.steps.operation.reset.ResetHost;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.sequence.ComponentChecks;
 import dev.kubeone.steps.sequence.LeavingHosts;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.workloads.BatchGates;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Removes the hosts that are no longer in the manifest, after their replacements have joined. Each host is drained and reset. Its
@@ -45,70 +49,60 @@ final class HostRemoval {
 
     private final ClusterView view;
     private final OutlineBuilder outline;
-    private final InstallSequence install;
     private final List<HostView> removed;
 
-    HostRemoval(ClusterView view, OutlineBuilder outline, InstallSequence install) {
+    private HostRemoval(ClusterView view, OutlineBuilder outline) {
         this.view = view;
         this.outline = outline;
-        this.install = install;
         this.removed = new LeavingHosts(view).removed();
     }
 
-    static Stream<Step<?>> steps() {
-        return Stream.of(FIREWALL, CORDON, DRAIN, RESET, REMOVE_NODE);
+    /** Precedes the joins. The leaving hosts work with the new ones until they are gone. */
+    static Phase prepareRemovals() {
+        return phase("prepare the removals", List.of(FIREWALL, BALANCER), HostRemoval::prepare)
+                .using(WORKLOADS.steps())
+                .sharing(List.of(SNAPSHOT));
     }
 
-    /** Returns the new control planes that join in turn with the removal of the old ones. */
-    List<HostView> successors() {
-        return removed.stream().anyMatch(this::isEtcdMember)
-                ? InstallSequence.waiting(view).stream()
-                        .filter(HostView::controlPlane)
-                        .toList()
-                : List.of();
+    /** Follows the joins of the worker nodes. */
+    static Phase removeHosts() {
+        return Phase.group(
+                "remove the hosts",
+                phase(
+                                "exchange the control planes",
+                                List.of(CORDON, DRAIN, RESET, REMOVE_NODE, new CheckNetworkPolicy()),
+                                HostRemoval::exchangeControlPlanes)
+                        .using(JoiningHosts.JOIN_PREPARED)
+                        .using(WORKLOADS.steps())
+                        .sharing(Features.onHosts(HostPhase.MEMBER)),
+                phase("remove the worker nodes", List.of(DRAIN, RESET, REMOVE_NODE), HostRemoval::removeWorkers)
+                        .using(WORKLOADS.steps()),
+                phase("update the hosts that stay", List.of(FIREWALL, BALANCER), HostRemoval::updateOthers));
     }
 
-    /** Returns the new hosts that a canceled run has joined. They may not have passed their checks. */
-    List<HostView> joinedEarlier() {
-        var added = Set.copyOf(view.facts().former().added());
-        return view.hosts().stream()
-                .filter(host -> !removed.isEmpty() && host.member() && added.contains(host.name()))
-                .toList();
+    private static Phase phase(String name, List<Step<?>> steps, Consumer<HostRemoval> stages) {
+        return Phase.of(name, steps, (view, outline) -> stages.accept(new HostRemoval(view, outline)))
+                .when(view -> !new LeavingHosts(view).removed().isEmpty());
     }
 
-    /** Plans what precedes the joins. The leaving hosts work with the new ones until they are gone. */
-    void begin() {
-        if (removed.isEmpty()) {
-            return;
-        }
+    private void prepare() {
         var stage = outline.stage("Take an etcd snapshot, and prepare the hosts that leave");
-        stage.lane("etcd")
-                .planned(SNAPSHOT.planned(view, "hosts are about to be removed"))
-                .end();
-        if (!InstallSequence.waiting(view).isEmpty()) {
+        stage.lane("etcd").add(SNAPSHOT.planned(view, "hosts are about to be removed"));
+        if (!view.joining().isEmpty()) {
             removed.stream()
                     .filter(HostView::member)
                     .forEach(host -> stage.lane(host.name())
-                            .planned(FIREWALL.needed(view, host))
-                            .planned(BALANCER.needed(view, host)
-                                    .filter(any -> host.facts().files().containsKey(BalancerFiles.HAPROXY)))
-                            .end());
+                            .add(FIREWALL.needed(view, host))
+                            .add(BALANCER.needed(view, host)
+                                    .filter(any -> host.facts().files().containsKey(BalancerFiles.HAPROXY))));
         }
-        stage.end();
+        var gates = WORKLOADS.before(view).stream().filter(gate -> !outline.contains(gate));
         outline.stage("Check the manifest's gates before removing hosts")
                 .lane("gates")
-                .planned(WORKLOADS.before(view).stream()
-                        .filter(gate -> !outline.does(gate))
-                        .toList())
-                .end()
-                .end();
+                .add(gates.toList());
     }
 
-    /** Plans what follows the joins of the worker nodes. */
-    void finish() {
-        if (removed.isEmpty()) {
-            return;
-        }
+    private void exchangeControlPlanes() {
         var etcd = new Exchange();
         etcd.addWhileNeeded();
         cordon();
@@ -121,8 +115,6 @@ final class HostRemoval {
                     etcd.remove(host);
                     etcd.addWhileNeeded();
                 });
-        workers();
-        forget();
     }
 
     /** A worker node that an earlier run has reset has no pods to move, and other drains would wait for its kubelet. */
@@ -133,27 +125,23 @@ final class HostRemoval {
             if (!host.controlPlane() && !host.member()) {
                 reset(lane, host);
             } else if (removed.size() > 1) {
-                lane.planned(CORDON.needed(view, host));
+                lane.add(CORDON.needed(view, host));
             }
-            lane.end();
         }
-        stage.end();
     }
 
-    private void workers() {
+    private void removeWorkers() {
         var workers = removed.stream()
                 .filter(host -> !host.controlPlane() && host.member())
                 .toList();
-        var joining = InstallSequence.waiting(view).stream().map(HostView::name).toList();
-        outline.batchPolicy(
-                outline.batchPolicy().withLeaving(WorkerGroups.ofLeaving(view.manifest(), workers), joining));
-        var stage = outline.stage("Remove workers");
-        workers.forEach(host -> leave(stage.lane(host.name()), host).end());
-        stage.endInBatches(WORKLOADS.after(view, "removal"));
+        var joining = view.joining().stream().map(HostView::name).toList();
+        var policy = outline.batchPolicy().withLeaving(WorkerGroups.ofLeaving(view.manifest(), workers), joining);
+        var stage = outline.stage("Remove workers").inBatches(policy, WORKLOADS.after(view, "removal"));
+        workers.forEach(host -> leave(stage.lane(host.name()), host));
     }
 
     /** Takes the removed hosts out of the files that list all hosts. */
-    private void forget() {
+    private void updateOthers() {
         var names = removed.stream().map(HostView::name).collect(Collectors.toSet());
         var facts = view.facts();
         var after = view.seeing(facts.with(
@@ -166,19 +154,17 @@ final class HostRemoval {
         after.hosts().stream()
                 .filter(host -> host.facts().reachable())
                 .forEach(host -> stage.lane(host.name())
-                        .planned(FIREWALL.planned(after, host, why))
-                        .planned(BALANCER.planned(after, host, why)
-                                .filter(any -> removed.stream().anyMatch(HostView::controlPlane)))
-                        .end());
-        stage.end();
+                        .add(FIREWALL.planned(after, host, why))
+                        .add(BALANCER.planned(after, host, why)
+                                .filter(any -> removed.stream().anyMatch(HostView::controlPlane))));
     }
 
     private OutlineBuilder.LaneBuilder leave(OutlineBuilder.LaneBuilder lane, HostView host) {
-        return reset(lane.planned(DRAIN.planned(view, host, "the host is no longer in the manifest")), host);
+        return reset(lane.add(DRAIN.planned(view, host, "the host is no longer in the manifest")), host);
     }
 
     private OutlineBuilder.LaneBuilder reset(OutlineBuilder.LaneBuilder lane, HostView host) {
-        return lane.planned(RESET.leaving(view, host, isEtcdMember(host))).planned(REMOVE_NODE.needed(view, host));
+        return lane.add(RESET.leaving(view, host, isEtcdMember(host))).add(REMOVE_NODE.needed(view, host));
     }
 
     private boolean isEtcdMember(HostView host) {
@@ -188,7 +174,7 @@ final class HostRemoval {
     /** Changes etcd's members one at a time, with a gate after each change. */
     private final class Exchange {
 
-        private final List<HostView> waiting = new ArrayList<>(successors());
+        private final List<HostView> waiting = new ArrayList<>(new LeavingHosts(view).successors());
         private final int wanted = view.manifest().controlPlane().hosts().size();
         private int members = LeavingHosts.members(view) - waiting.size();
         private long toRemove =
@@ -199,10 +185,8 @@ final class HostRemoval {
             while (!waiting.isEmpty() && (members <= wanted || waiting.size() == wanted || toRemove == 0)) {
                 var host = waiting.remove(0);
                 members++;
-                install.joinPrepared(lane("Add", host), view.without(waiting), host, members)
-                        .end()
-                        .end(Part.ETCD_MEMBERS);
-                install.checkPolicies(outline, host);
+                JoiningHosts.joinPrepared(view, lane("Add", host), host, waiting, members);
+                ComponentChecks.checkPolicies(view, List.of(host), outline);
             }
         }
 
@@ -213,16 +197,14 @@ final class HostRemoval {
             }
             var joined = view.without(waiting);
             leave(lane("Remove", host), host)
-                    .planned(GATE.planned(
-                            joined, joined.controlPlanesLeaderFirst().get(0), members, host))
-                    .planned(WORKLOADS.after(view, host.name()))
-                    .end()
-                    .end(Part.ETCD_MEMBERS);
+                    .add(GATE.planned(joined, joined.controlPlanesLeaderFirst().get(0), members, host))
+                    .add(WORKLOADS.after(view, host.name()));
         }
 
         private OutlineBuilder.LaneBuilder lane(String verb, HostView host) {
             return outline.stage(
                             verb + " control plane " + host.name() + " (then " + Count.of(members, "etcd member") + ")")
+                    .as(Part.ETCD_MEMBERS)
                     .lane(host.name());
         }
     }

@@ -10,7 +10,7 @@ import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.nodes.RenamedHosts;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
-import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.repair.RepairFirst;
@@ -26,8 +26,8 @@ public final class InstallOperation implements Operation {
     }
 
     @Override
-    public Sequence sequence() {
-        return new InstallSequence();
+    public Phase phases() {
+        return InstallPhases.all();
     }
 
     @Override
@@ -37,7 +37,7 @@ public final class InstallOperation implements Operation {
 
     @Override
     public Quarantine quarantine(ClusterView view) {
-        return view.toInitialise().isEmpty() && !InstallSequence.waiting(view).isEmpty()
+        return view.toInitialise().isEmpty() && !view.joining().isEmpty()
                 ? Quarantine.ofUnreachable(view)
                 : Quarantine.none(view);
     }

@@ -10,6 +10,7 @@ import dev.kubeone.steps.network.CheckPodNetwork;
 import dev.kubeone.steps.nodes.SelectedHosts;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.OutlineBuilder;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.sequence.LeavingHosts;
@@ -26,18 +27,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What a request to patch or to reboot does on each host. A host records the request when it is done, so that updates
  * that are published during the run do not count as remaining work.
  *
  * @param kind whose marker the hosts get
- * @param request identifies the request; "" if the run neither patches nor reboots
+ * @param request identifies the request
  * @param always whether hosts are rebooted even if they do not need that
+ * @param pending whether a host is selected and has not recorded the request
  */
-public record Maintenance(ClusterView view, RunKind kind, String request, boolean always) {
+public record Maintenance(ClusterView view, RunKind kind, String request, boolean always, Predicate<HostView> pending) {
     private static final FetchUpdates FETCH = new FetchUpdates();
     private static final InstallUpdates INSTALL = new InstallUpdates();
     private static final RebootHost REBOOT = new RebootHost();
@@ -47,85 +50,97 @@ public record Maintenance(ClusterView view, RunKind kind, String request, boolea
     private static final DrainNode DRAIN = new DrainNode();
     private static final UncordonNode UNCORDON = new UncordonNode();
 
+    /** What {@link #addTo} plans, in addition to {@link Drained#STEPS} and {@link Completion#STEPS}. */
+    public static final List<Step<?>> STEPS = List.of(INSTALL, REBOOT, BOOT, GATE, NETWORK);
+
     public static Maintenance toPatch(ClusterView view) {
-        var at = view.options(RunKind.PatchOptions.class).requestedAtMs();
-        return new Maintenance(view, RunKind.PATCH, "patch-" + at, false);
+        return toPatch(view, true);
     }
 
-    /** For an upgrade. */
+    /** For an upgrade, which patches no host unless that is requested. */
     public static Maintenance toPatchIfRequested(ClusterView view) {
-        return view.options(RunKind.PatchOptions.class).patch()
-                ? toPatch(view)
-                : new Maintenance(view, RunKind.PATCH, "", false);
+        return toPatch(view, view.options(RunKind.PatchOptions.class).patch());
+    }
+
+    private static Maintenance toPatch(ClusterView view, boolean requested) {
+        return of(
+                view,
+                requested,
+                RunKind.PATCH,
+                view.options(RunKind.PatchOptions.class).requestedAtMs(),
+                false);
     }
 
     public static Maintenance toReboot(ClusterView view) {
         var options = view.options(RunKind.RebootOptions.class);
-        return new Maintenance(view, RunKind.REBOOT, "reboot-" + options.requestedAtMs(), !options.ifRequired());
+        return of(view, true, RunKind.REBOOT, options.requestedAtMs(), !options.ifRequired());
     }
 
-    public static Stream<Step<?>> steps() {
-        return Stream.of(FETCH, INSTALL, REBOOT, BOOT, GATE, NETWORK, DRAIN, UNCORDON);
-    }
-
-    /** Returns the selected hosts that have not recorded this request. */
-    public List<HostView> open() {
-        return view.hosts().stream().filter(this::isOpen).toList();
-    }
-
-    private boolean isOpen(HostView host) {
-        return !request.isEmpty()
+    private static Maintenance of(
+            ClusterView view, boolean requested, RunKind kind, long requestedAtMs, boolean always) {
+        var request = kind.verb() + "-" + requestedAtMs;
+        Predicate<HostView> pending = host -> requested
                 && SelectedHosts.includes(view, host)
                 && !Completion.byMarker(request).isOn(kind, host);
+        return new Maintenance(view, kind, request, always, pending);
     }
 
-    /** Whether the host is taken out of service. */
-    public boolean disturbs(HostView host) {
-        return isOpen(host)
+    public List<HostView> pendingHosts() {
+        return view.hosts().stream().filter(pending).toList();
+    }
+
+    /** Whether the host is drained, and may be rebooted. */
+    public boolean takesOutOfService(HostView host) {
+        return pending.test(host)
                 && (always
                         || INSTALL.needed(view, host).isPresent()
                         || !reasons(host).isEmpty());
     }
 
-    /** Whether the host has steps. One that an earlier run left cordoned is checked and uncordoned. */
-    public boolean concerns(HostView host) {
-        return disturbs(host) || (isOpen(host) && UncordonNode.cordonedByUs(host));
+    /** A host that an earlier run left cordoned is not taken out of service again, but is checked and uncordoned. */
+    public boolean hasSteps(HostView host) {
+        return takesOutOfService(host) || (pending.test(host) && UncordonNode.cordonedByUs(host));
     }
 
     private static List<String> reasons(HostView host) {
         return UpdatesCheck.UPDATES.of(host).rebootRequired();
     }
 
-    public void download(OutlineBuilder outline) {
-        var stage = outline.stage("Download updates");
-        open().forEach(host ->
-                stage.lane(host.name()).planned(FETCH.needed(view, host)).end());
-        stage.end();
+    public static Phase downloadUpdates(Function<ClusterView, Maintenance> maintenance) {
+        return Phase.of(
+                "download the updates",
+                List.of(FETCH),
+                (view, outline) -> outline.stage("Download updates")
+                        .eachHost(maintenance.apply(view).pendingHosts(), host -> FETCH.needed(view, host)));
     }
 
-    /** Adds the steps from the drain to the uncordon. Those that the lane already has are not repeated. */
+    /** Adds the steps from the drain to the uncordon. */
     public OutlineBuilder.LaneBuilder addTo(OutlineBuilder.LaneBuilder lane, HostView host) {
-        if (!concerns(host)) {
+        if (!hasSteps(host)) {
             return lane;
         }
         var drains = view.facts().api().nodes().size() > 1;
-        if (disturbs(host)) {
+        if (takesOutOfService(host)) {
             if (drains) {
-                lane.planned(DRAIN.planned(view, host, "its host may be unavailable"));
+                lane.add(DRAIN.planned(view, host, "its host may be unavailable"));
             }
-            lane.planned(INSTALL.needed(view, host))
-                    .planned(REBOOT.planned(view, host, request, !always, why(host)))
-                    .planned(BOOT.planned(host, request));
+            lane.add(INSTALL.needed(view, host))
+                    .add(REBOOT.planned(view, host, request, !always, why(host)))
+                    .add(BOOT.planned(host, request));
         }
         if (host.controlPlane()) {
-            lane.planned(GATE.planned(view, host, LeavingHosts.members(view), "reboot"));
+            lane.add(GATE.planned(view, host, LeavingHosts.members(view), "reboot"));
         }
-        lane.planned(NETWORK.afterMaintenance(view, host));
+        lane.add(NETWORK.afterMaintenance(view, host));
         if (drains) {
-            lane.planned(UNCORDON.planned(
-                    host, disturbs(host) ? "the node was drained" : "an earlier run left it cordoned"));
+            lane.add(UNCORDON.planned(
+                    host, takesOutOfService(host) ? "the node was drained" : "an earlier run left it cordoned"));
         }
-        return lane.planned(Completion.byMarker(request).recordOn(kind, view, host));
+        return lane.add(recordOn(host));
+    }
+
+    private Optional<PlannedStep> recordOn(HostView host) {
+        return Completion.byMarker(request).recordOn(kind, view, host);
     }
 
     private String why(HostView host) {
@@ -140,39 +155,40 @@ public record Maintenance(ClusterView view, RunKind kind, String request, boolea
         return GATE.planned(view, host, LeavingHosts.members(view), "before");
     }
 
-    /** Concludes a plan: if it has steps, the hosts without any record the request too. */
-    public void recordOthers(OutlineBuilder outline) {
-        var stage = outline.stage("Record completion");
-        for (var host : open().stream().filter(each -> !concerns(each)).toList()) {
-            outline.kept(host.name(), "operating system");
-            if (!outline.nothingYet()) {
-                stage.lane(host.name())
-                        .planned(Completion.byMarker(request).recordOn(kind, view, host))
-                        .end();
-            }
-        }
-        stage.end();
+    /** If the plan has steps, the hosts without any record the request too. */
+    public static Phase recordOtherHosts(Function<ClusterView, Maintenance> maintenance) {
+        return Phase.of("record the request on the other hosts", List.of(), (view, outline) -> {
+                    var work = maintenance.apply(outline.observed());
+                    var others = work.pendingHosts().stream()
+                            .filter(host -> !work.hasSteps(host))
+                            .toList();
+                    others.forEach(host -> outline.kept(host.name(), "operating system"));
+                    outline.stage("Record completion").eachHost(outline.isEmpty() ? List.of() : others, work::recordOn);
+                })
+                .sharing(Completion.STEPS);
     }
 
     /** Names what else updates or reboots the selected hosts, and the updates that they do not get. */
     public List<String> notes() {
         var hostsBy = new TreeMap<String, Set<String>>();
-        open().forEach(host -> UpdatesCheck.UPDATES
-                .of(host)
-                .rebootedBy()
-                .forEach(program ->
-                        hostsBy.computeIfAbsent(program, any -> new TreeSet<>()).add(host.name())));
+        pendingHosts()
+                .forEach(host -> UpdatesCheck.UPDATES
+                        .of(host)
+                        .rebootedBy()
+                        .forEach(program -> hostsBy.computeIfAbsent(program, any -> new TreeSet<>())
+                                .add(host.name())));
         var notes = new ArrayList<String>();
         hostsBy.forEach((program, hosts) -> notes.add(
                 program + " also reboots " + named(hosts) + " without checking etcd or this run; turn that off first"));
-        if (!open().isEmpty() && view.facts().api().components().contains("unattended-upgrades")) {
+        if (!pendingHosts().isEmpty() && view.facts().api().components().contains("unattended-upgrades")) {
             notes.add("the unattended-upgrades addon also installs updates, without a drain");
         }
         var omitted = new TreeMap<String, Set<String>>();
-        open().forEach(host -> HostUpdates.of(view)
-                .omissions(view, host)
-                .forEach(why ->
-                        omitted.computeIfAbsent(why, any -> new TreeSet<>()).add(host.name())));
+        pendingHosts()
+                .forEach(host -> HostUpdates.of(view)
+                        .omissions(view, host)
+                        .forEach(why -> omitted.computeIfAbsent(why, any -> new TreeSet<>())
+                                .add(host.name())));
         omitted.forEach((why, hosts) -> notes.add("on " + named(hosts) + ", " + why));
         return notes;
     }

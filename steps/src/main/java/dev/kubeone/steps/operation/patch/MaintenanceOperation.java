@@ -4,6 +4,7 @@ import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.drain.BudgetsCanBeMet;
+import dev.kubeone.steps.drain.Drained;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.drain.PodsMayLeave;
 import dev.kubeone.steps.drain.RoomToDrain;
@@ -19,12 +20,11 @@ import dev.kubeone.steps.nodes.WorkerGroups;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.pki.CertificatesHold;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.updates.HostUpdates;
 import dev.kubeone.steps.updates.ReturnsAfterReboot;
 import dev.kubeone.steps.versions.UpgradeFinished;
@@ -32,10 +32,11 @@ import dev.kubeone.steps.workloads.BatchGates;
 import dev.kubeone.steps.workloads.UnhealthyWorkloads;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Takes hosts through their {@link Maintenance}: the control planes one at a time, then the workers in batches. */
-public abstract class MaintenanceOperation implements Operation, Sequence {
+public abstract class MaintenanceOperation implements Operation {
     private final BatchGates gates = new BatchGates();
 
     protected abstract Maintenance maintenance(ClusterView view);
@@ -52,12 +53,12 @@ public abstract class MaintenanceOperation implements Operation, Sequence {
                 new EtcdHealthy(),
                 new ForeignCordons(true),
                 new BudgetsCanBeMet(),
-                new PodsMayLeave((seen, host) -> work.disturbs(host)),
-                new RoomToDrain((seen, host) -> work.disturbs(host)),
-                new ReturnsAfterReboot(work::disturbs),
+                new PodsMayLeave((seen, host) -> work.takesOutOfService(host)),
+                new RoomToDrain((seen, host) -> work.takesOutOfService(host)),
+                new ReturnsAfterReboot(work::takesOutOfService),
                 new UnhealthyWorkloads(),
                 new WebhooksAnswer());
-        var concerned = view.hosts().stream().anyMatch(work::concerns);
+        var concerned = view.hosts().stream().anyMatch(work::hasSteps);
         return Guards.toMaintain(Stream.concat(always, concerned ? toDisturb : Stream.<Guard>of())
                 .toArray(Guard[]::new));
     }
@@ -83,8 +84,14 @@ public abstract class MaintenanceOperation implements Operation, Sequence {
     }
 
     @Override
-    public Sequence sequence() {
-        return this;
+    public Phase phases() {
+        return Phase.group(
+                "maintain the hosts",
+                Maintenance.downloadUpdates(this::maintenance),
+                checkGates(),
+                maintainControlPlanes(),
+                maintainWorkers(),
+                Maintenance.recordOtherHosts(this::maintenance));
     }
 
     @Override
@@ -92,37 +99,40 @@ public abstract class MaintenanceOperation implements Operation, Sequence {
         return Completion.CONVERGED;
     }
 
-    @Override
-    public Stream<Step<?>> steps() {
-        return Stream.concat(Maintenance.steps(), gates.steps());
+    private Phase checkGates() {
+        return Phase.of(
+                        "check the manifest's gates",
+                        gates.steps(),
+                        (view, outline) -> outline.stage("Check the manifest's gates")
+                                .lane("gates")
+                                .add(gates.before(view)))
+                .when(view -> view.hosts().stream().anyMatch(maintenance(view)::hasSteps));
     }
 
-    @Override
-    public Outline outline(ClusterView view) {
-        var work = maintenance(view);
-        var verb = work.kind().typePrefix();
-        var outline = new OutlineBuilder(view).batchPolicy(WorkerGroups.batchPolicy(view.manifest()));
-        work.download(outline);
-        if (view.hosts().stream().anyMatch(work::concerns)) {
-            outline.stage("Check the manifest's gates")
-                    .lane("gates")
-                    .planned(gates.before(view))
-                    .end()
-                    .end();
-        }
-        for (var host : etcdLeaderLast(view).filter(work::concerns).toList()) {
-            var lane = outline.stage(verb + " control plane " + host.name()).lane(host.name());
-            work.addTo(lane.planned(work.gateBefore(host)), host)
-                    .planned(gates.after(view, host.name()))
-                    .end()
-                    .end(Part.CONTROL_PLANE);
-        }
-        var workers = outline.stage(verb + " workers");
-        view.workers()
-                .forEach(host -> work.addTo(workers.lane(host.name()), host).end());
-        workers.endInBatches(gates.after(view, "batch"));
-        work.recordOthers(outline);
-        return outline.outline();
+    private Phase maintainControlPlanes() {
+        return onHosts("maintain the control planes", (work, outline) -> {
+            for (var host : etcdLeaderLast(work.view()).filter(work::hasSteps).toList()) {
+                var stage = outline.stage(work.kind().typePrefix() + " control plane " + host.name());
+                var lane = stage.as(Part.CONTROL_PLANE).lane(host.name()).add(work.gateBefore(host));
+                work.addTo(lane, host).add(gates.after(work.view(), host.name()));
+            }
+        });
+    }
+
+    private Phase maintainWorkers() {
+        return onHosts("maintain the worker nodes", (work, outline) -> {
+            var view = work.view();
+            var stage = outline.stage(work.kind().typePrefix() + " workers")
+                    .inBatches(WorkerGroups.batchPolicy(view.manifest()), gates.after(view, "batch"));
+            view.workers().forEach(host -> work.addTo(stage.lane(host.name()), host));
+        });
+    }
+
+    private Phase onHosts(String name, BiConsumer<Maintenance, OutlineBuilder> stages) {
+        return Phase.of(name, Maintenance.STEPS, (view, outline) -> stages.accept(maintenance(view), outline))
+                .using(Drained.STEPS)
+                .using(Completion.STEPS)
+                .using(gates.steps());
     }
 
     /** An election drops the writes that are in flight. In this order there is only one. */

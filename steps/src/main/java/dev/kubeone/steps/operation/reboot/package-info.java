@@ -1,4 +1,4 @@
-/** Reboots hosts with the sequence of a patch. */
+/** Reboots hosts with the phases of a patch. */
 @NullMarked
 package dev.kubeone.steps.operation.reboot;
 

@@ -2,6 +2,7 @@ package dev.kubeone.steps.operation.reconcile;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdCheck;
@@ -14,12 +15,17 @@ import dev.kubeone.steps.losses.NewerComponents;
 import dev.kubeone.steps.nodes.RenamedHosts;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
-import dev.kubeone.steps.operation.Sequence;
-import dev.kubeone.steps.operation.apply.ApplySequence;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.packages.PackagesCheck;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.repair.MixedEtcd;
 import dev.kubeone.steps.runtime.OtherContainerRuntimes;
+import dev.kubeone.steps.sequence.AfterOutage;
+import dev.kubeone.steps.sequence.ClusterFindings;
+import dev.kubeone.steps.sequence.ComponentChecks;
+import dev.kubeone.steps.sequence.Drift;
+import dev.kubeone.steps.sequence.MachineStages;
 import dev.kubeone.steps.versions.ControlPlaneAtVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,12 +73,39 @@ public final class ReconcileOperation implements Operation {
     }
 
     @Override
-    public Sequence sequence() {
-        return ApplySequence.toReconcile();
+    public Phase phases() {
+        return Phase.group(
+                "reconcile",
+                Phase.viewing("ignore the API of a split etcd", MixedEtcd::reliable),
+                reportNotAdopted(),
+                Phase.viewing("leave out the hosts that are not nodes", ClusterView::nodes),
+                Drift.configureNodes(observed -> false),
+                Drift.protectEtcd(),
+                Drift.reconcileAddons(),
+                MachineStages.rollOutMachines(),
+                ComponentChecks.checkDeployed(),
+                AfterOutage.awaitWorkloads(),
+                reportFindings());
     }
 
     @Override
     public Completion completion(ClusterView view) {
         return Completion.CONVERGED;
+    }
+
+    public static Phase reportNotAdopted() {
+        return Phase.of(
+                        "report a missing adoption",
+                        List.of(),
+                        (view, outline) -> outline.found(ClusterFindings.notAdopted(view)))
+                .when(Ownership::isForeign);
+    }
+
+    private static Phase reportFindings() {
+        return Phase.of(
+                "report the findings",
+                List.of(),
+                (nodes, outline) -> ClusterFindings.of(MixedEtcd.reliable(outline.observed()))
+                        .forEach(outline::found));
     }
 }

@@ -15,9 +15,7 @@ import dev.kubeone.steps.etcd.data.StopControlPlane;
 import dev.kubeone.steps.nodes.NotInAnotherCluster;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
-import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.Sequence;
-import dev.kubeone.steps.operation.SequenceSteps;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.os.OsCheck;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -26,7 +24,6 @@ import dev.kubeone.steps.recover.PrepareSurvivor;
 import dev.kubeone.steps.recover.QuorumLost;
 import dev.kubeone.steps.recover.SurvivorKnown;
 import dev.kubeone.steps.recover.Survivors;
-import dev.kubeone.steps.step.Step;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -36,17 +33,7 @@ import java.util.stream.Stream;
  * Rebuilds etcd from one member after it has lost quorum. No other member is touched until the survivor's data has
  * proven to start.
  */
-public final class RecoverOperation implements Operation, Sequence {
-
-    private final SequenceSteps own = new SequenceSteps();
-    private final PruneKeptData prune = own.add(new PruneKeptData());
-    private final StopControlPlane stop = own.add(new StopControlPlane());
-    private final PrepareSurvivor prepare = own.add(new PrepareSurvivor());
-    private final RetireMember retire = own.add(new RetireMember());
-    private final ReplaceEtcdData replace = own.add(new ReplaceEtcdData());
-    private final StartControlPlane start = own.add(new StartControlPlane());
-    private final RestartNodeAgents restart = own.add(new RestartNodeAgents());
-
+public final class RecoverOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
         var survivor = survivor(view).map(Survivors.Candidate::host).orElse("");
@@ -75,8 +62,9 @@ public final class RecoverOperation implements Operation, Sequence {
     }
 
     @Override
-    public Sequence sequence() {
-        return this;
+    public Phase phases() {
+        return Phase.group(
+                "recover etcd", checkSpace(), prepareSurvivor(), stopFormerMembers(), startSurvivor(), restartAgents());
     }
 
     @Override
@@ -84,58 +72,75 @@ public final class RecoverOperation implements Operation, Sequence {
         return Completion.byMarker(Replacement.id(options(view).requestedAtMs()));
     }
 
-    @Override
-    public Stream<Step<?>> steps() {
-        return own.stream();
+    private static Phase checkSpace() {
+        var prune = new PruneKeptData();
+        return Phase.of("check the disk space", List.of(prune), (view, outline) -> {
+            var hosts = view.controlPlanes().stream()
+                    .filter(host -> host.facts().cluster().etcdData());
+            outline.stage("Check the disk space")
+                    .eachHost(
+                            hosts.toList(),
+                            host -> host.equals(survivingHost(view))
+                                    ? prune.beforeRecovery(host, replacement(view))
+                                    : prune.beforeRetirement(host, replacement(view)));
+        });
     }
 
-    @Override
-    public Outline outline(ClusterView view) {
-        var member = survivor(view).orElseThrow().data();
-        var replacement =
-                Replacement.of(options(view).requestedAtMs(), Survivors.of(view).members());
-        var survivor = view.controlPlanes().stream()
-                .filter(host -> host.name().equals(member.host()))
+    private static Phase prepareSurvivor() {
+        var stop = new StopControlPlane();
+        var prepare = new PrepareSurvivor();
+        return Phase.of("prepare the survivor", List.of(stop, prepare), (view, outline) -> {
+            var host = survivingHost(view);
+            var lane = outline.stage("Prepare the survivor").lane(host.name());
+            lane.add(stop.planned(host, true)).add(prepare.planned(host, data(view), replacement(view)));
+        });
+    }
+
+    private static Phase stopFormerMembers() {
+        var retire = new RetireMember();
+        return Phase.of("stop the former members", List.of(retire), (view, outline) -> {
+            var hosts = view.controlPlanes().stream()
+                    .filter(host -> !host.equals(survivingHost(view))
+                            && host.facts().cluster().any());
+            outline.stage("Stop the former members")
+                    .eachHost(hosts.toList(), host -> retire.planned(host, replacement(view)));
+        });
+    }
+
+    private static Phase startSurvivor() {
+        var replace = new ReplaceEtcdData();
+        var start = new StartControlPlane();
+        return Phase.of("start the survivor", List.of(replace, start), (view, outline) -> {
+            var host = survivingHost(view);
+            var lane = outline.stage("Start the survivor").lane(host.name());
+            lane.add(replace.planned(host, replacement(view)));
+            lane.add(start.planned(host, replacement(view), expected(data(view))));
+        });
+    }
+
+    private static Phase restartAgents() {
+        var restart = new RestartNodeAgents();
+        return Phase.of("restart the nodes' agents", List.of(restart), (view, outline) -> {
+            var nodes = Stream.concat(
+                    Stream.of(survivingHost(view)), view.workers().stream().filter(HostView::member));
+            outline.stage("Restart the nodes' agents").eachHost(nodes.toList(), restart::planned);
+        });
+    }
+
+    private static MemberData data(ClusterView view) {
+        return survivor(view).orElseThrow().data();
+    }
+
+    private static HostView survivingHost(ClusterView view) {
+        var name = data(view).host();
+        return view.controlPlanes().stream()
+                .filter(host -> host.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        var outline = new OutlineBuilder(view);
-        var space = outline.stage("Check the disk space");
-        view.controlPlanes().stream()
-                .filter(host -> host.facts().cluster().etcdData())
-                .forEach(host -> space.lane(host.name())
-                        .planned(
-                                host.equals(survivor)
-                                        ? prune.beforeRecovery(host, replacement)
-                                        : prune.beforeRetirement(host, replacement))
-                        .end());
-        space.end();
-        outline.stage("Prepare the survivor")
-                .lane(survivor.name())
-                .planned(stop.planned(survivor, true))
-                .planned(prepare.planned(survivor, member, replacement))
-                .end()
-                .end();
+    }
 
-        var former = outline.stage("Stop the former members");
-        view.controlPlanes().stream()
-                .filter(host -> !host.equals(survivor) && host.facts().cluster().any())
-                .forEach(host -> former.lane(host.name())
-                        .planned(retire.planned(host, replacement))
-                        .end());
-        former.end();
-
-        outline.stage("Start the survivor")
-                .lane(survivor.name())
-                .planned(replace.planned(survivor, replacement))
-                .planned(start.planned(survivor, replacement, expected(member)))
-                .end()
-                .end();
-
-        var nodes = outline.stage("Restart the nodes' agents");
-        Stream.concat(Stream.of(survivor), view.workers().stream().filter(HostView::member))
-                .forEach(host ->
-                        nodes.lane(host.name()).planned(restart.planned(host)).end());
-        return nodes.end().outline();
+    private static Replacement replacement(ClusterView view) {
+        return Replacement.of(options(view).requestedAtMs(), Survivors.of(view).members());
     }
 
     private static Optional<Survivors.Candidate> survivor(ClusterView view) {

@@ -11,9 +11,7 @@ import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
-import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.Sequence;
-import dev.kubeone.steps.operation.SequenceSteps;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.pki.ApproveServingCertificate;
 import dev.kubeone.steps.pki.CaKeysPresent;
 import dev.kubeone.steps.pki.PkiCheck;
@@ -26,21 +24,10 @@ import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.sequence.AfterOutage;
 import dev.kubeone.steps.sequence.LeavingHosts;
 import dev.kubeone.steps.step.HostStep;
-import dev.kubeone.steps.step.Step;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Renews the certificates of one control plane after the other, and those that kubelets cannot renew themselves. */
-public final class RenewOperation implements Operation, Sequence {
-    private final SequenceSteps own = new SequenceSteps();
-    private final RenewExpiredCertificates expired = own.add(new RenewExpiredCertificates());
-    private final RenewCertificates renew = own.add(new RenewCertificates());
-    private final CheckControlPlane gate = own.add(new CheckControlPlane());
-    private final RenewKubeletCertificate client = own.add(new RenewKubeletCertificate());
-    private final ApproveServingCertificate serving = own.add(new ApproveServingCertificate());
-    private final SaveControlPlane save = own.add(new SaveControlPlane());
-    private final SnapshotEtcd snapshot = own.add(new SnapshotEtcd());
-
+public final class RenewOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
         return Guards.toMaintain(new CaKeysPresent(), HostGuard.of("SameCa", Ownership::otherCa));
@@ -90,8 +77,13 @@ public final class RenewOperation implements Operation, Sequence {
     }
 
     @Override
-    public Sequence sequence() {
-        return this;
+    public Phase phases() {
+        return Phase.group(
+                "renew",
+                backUp().when(Ownership::isForeign),
+                renewControlPlanes(),
+                renewKubelets(),
+                AfterOutage.awaitWorkloads());
     }
 
     @Override
@@ -100,51 +92,51 @@ public final class RenewOperation implements Operation, Sequence {
                 Long.toString(view.options(RunKind.RenewOptions.class).requestedAtMs()));
     }
 
-    @Override
-    public Stream<Step<?>> steps() {
-        return Stream.concat(own.stream(), AfterOutage.steps());
+    private static Phase backUp() {
+        var save = new SaveControlPlane();
+        var snapshot = new SnapshotEtcd();
+        return Phase.of("back up the control planes", List.of(save, snapshot), (view, outline) -> {
+            var stage = outline.stage("Back up the control planes").eachHost(view, view.controlPlanes(), List.of(save));
+            if (!SaveControlPlane.copiesDatabase(view)) {
+                stage.lane("cluster").add(snapshot.planned(view, "keeps the state before the renewal"));
+            }
+        });
     }
 
-    @Override
-    public Outline outline(ClusterView view) {
-        var outline = new OutlineBuilder(view);
-        if (Ownership.isForeign(view)) {
-            backUp(view, outline);
-        }
-        var members = LeavingHosts.members(view);
-        var hosts = view.controlPlanesLeaderFirst();
-        // Members with expired certificates regain quorum together, so no gate is between them.
-        var broken = hosts.stream()
-                .filter(host -> expired.needed(view, host).isPresent())
-                .toList();
-        var lane = outline.stage("Renew the control plane certificates").lane("control planes, one by one");
-        broken.forEach(host -> lane.planned(expired.needed(view, host)));
-        broken.forEach(host -> lane.planned(gate.planned(view, host, members)));
-        if (broken.isEmpty()) {
-            // A member that is already unhealthy must not lose its peers.
-            lane.planned(gate.planned(view, hosts.get(0), members, "before"));
-        }
-        hosts.stream()
-                .filter(host -> !broken.contains(host))
-                .forEach(host -> lane.planned(renew.requested(view, host)).planned(gate.planned(view, host, members)));
-        lane.end().end();
-        var kubelets = outline.stage("Renew kubelet certificates that are due");
-        for (var host : view.hosts()) {
-            // Such a kubelet requests no serving certificate until an apply has configured it.
-            var selfSigned = AdoptionCheck.ADOPTION.of(host).selfSignedKubelet();
-            kubelets.eachHost(List.of(host), selfSigned ? List.of(client) : List.<HostStep<?>>of(client, serving));
-        }
-        AfterOutage.outline(view, kubelets.end());
-        return outline.outline();
+    private static Phase renewControlPlanes() {
+        var expired = new RenewExpiredCertificates();
+        var renew = new RenewCertificates();
+        var gate = new CheckControlPlane();
+        return Phase.of("renew the control planes' certificates", List.of(expired, renew, gate), (view, outline) -> {
+            var members = LeavingHosts.members(view);
+            var hosts = view.controlPlanesLeaderFirst();
+            // Members with expired certificates regain quorum together, so no gate is between them.
+            var broken = hosts.stream()
+                    .filter(host -> expired.needed(view, host).isPresent())
+                    .toList();
+            var lane = outline.stage("Renew the control plane certificates").lane("control planes, one by one");
+            broken.forEach(host -> lane.add(expired.needed(view, host)));
+            broken.forEach(host -> lane.add(gate.planned(view, host, members)));
+            if (broken.isEmpty()) {
+                // A member that is already unhealthy must not lose its peers.
+                lane.add(gate.planned(view, hosts.get(0), members, "before"));
+            }
+            hosts.stream()
+                    .filter(host -> !broken.contains(host))
+                    .forEach(host -> lane.add(renew.requested(view, host)).add(gate.planned(view, host, members)));
+        });
     }
 
-    private void backUp(ClusterView view, OutlineBuilder outline) {
-        outline.stage("Back up the control planes")
-                .eachHost(view.controlPlanes(), List.of(save))
-                .lane("cluster")
-                .planned(snapshot.planned(view, "keeps the state before the renewal")
-                        .filter(any -> !SaveControlPlane.copiesDatabase(view)))
-                .end()
-                .end();
+    private static Phase renewKubelets() {
+        var client = new RenewKubeletCertificate();
+        List<HostStep<?>> both = List.of(client, new ApproveServingCertificate());
+        return Phase.of("renew the kubelets' certificates", both, (view, outline) -> {
+            var stage = outline.stage("Renew kubelet certificates that are due");
+            for (var host : view.hosts()) {
+                // Such a kubelet requests no serving certificate until an apply has configured it.
+                var selfSigned = AdoptionCheck.ADOPTION.of(host).selfSignedKubelet();
+                stage.lane(host.name()).needed(view, host, selfSigned ? List.of(client) : both);
+            }
+        });
     }
 }

@@ -1,25 +1,17 @@
 package dev.kubeone.steps.operation.reset;
 
 import dev.kubeone.model.messages.StepResult;
-import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
-import java.util.Optional;
 
 /** Lifts the block of {@link RemoveProviderResources}. It is in no plan; the workflow runs it after a cancellation. */
-public final class AllowProviderResources implements ClusterStep<AllowProviderResources.Inputs> {
+public final class AllowProviderResources implements Step<AllowProviderResources.Inputs> {
 
     public record Inputs() {}
 
     @Override
     public String title() {
         return "allow new volumes and load balancers";
-    }
-
-    @Override
-    public Optional<PlannedStep> needed(ClusterView view) {
-        return Optional.empty();
     }
 
     @Override

@@ -28,8 +28,4 @@ public final class DrainForReset {
                 ? DRAIN.planned(host, "its pods must terminate gracefully", POLICY, Optional.empty())
                 : Optional.empty();
     }
-
-    public static DrainNode step() {
-        return DRAIN;
-    }
 }

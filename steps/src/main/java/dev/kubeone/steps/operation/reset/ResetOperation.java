@@ -4,7 +4,7 @@ import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.nodes.NotInAnotherCluster;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
-import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.os.OsCheck;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -28,8 +28,8 @@ public final class ResetOperation implements Operation {
     }
 
     @Override
-    public Sequence sequence() {
-        return new ResetSequence();
+    public Phase phases() {
+        return ResetPhases.all();
     }
 
     @Override

@@ -16,8 +16,7 @@ import dev.kubeone.steps.kubernetes.KubeadmObject;
 import dev.kubeone.steps.network.CheckPodNetwork;
 import dev.kubeone.steps.network.RenewPodRange;
 import dev.kubeone.steps.nodes.SetNodeMetadata;
-import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.SequenceSteps;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.restore.RestorePoint;
@@ -27,7 +26,6 @@ import dev.kubeone.steps.rotation.PublishCa;
 import dev.kubeone.steps.rotation.RestartWorkloads;
 import dev.kubeone.steps.sequence.AfterOutage;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.versions.UpgradeFirst;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,76 +34,90 @@ import java.util.stream.Stream;
 
 /** Reconciles restored objects with hosts that have moved on since the backup: their CAs, endpoint, version and Nodes. */
 final class AfterRestore {
-    private final SequenceSteps own = new SequenceSteps();
-    private final UpdateRestoredObjects update = own.add(new UpdateRestoredObjects());
-    private final PublishCa publish = own.add(new PublishCa());
-    private final RestartNodeAgents restart = own.add(new RestartNodeAgents());
-    private final SetNodeMetadata metadata = own.add(new SetNodeMetadata());
-    private final RenewPodRange podRange = own.add(new RenewPodRange());
-    private final RestoreAddons addons = own.add(new RestoreAddons());
-    private final RestartWorkloads workloads = own.add(new RestartWorkloads());
-    private final CheckComponents components = own.add(new CheckComponents());
-    private final CheckPodNetwork podNetwork = own.add(new CheckPodNetwork());
+    private static final RestoreAddons ADDONS = new RestoreAddons();
 
-    Stream<Step<?>> steps() {
-        return own.stream();
+    private AfterRestore() {}
+
+    static Phase updateObjects() {
+        var update = new UpdateRestoredObjects();
+        var publish = new PublishCa();
+        return Phase.of("update the restored objects", List.of(update, publish), (view, outline) -> {
+            var first = RestorePoint.inPlace(view).get(0);
+            outline.stage("Update the restored objects")
+                    .lane("cluster")
+                    .add(update.planned(view, first, new RestoredNodes(view, point(view)).deleted()))
+                    .add(publish.planned(first)
+                            .filter(any -> point(view).lineage().otherCas()));
+        });
     }
 
-    void add(ClusterView view, RestorePoint point, OutlineBuilder outline) {
-        var first = RestorePoint.inPlace(view).get(0);
-        var restored = new RestoredNodes(view, point);
-        var otherCas = point.lineage().otherCas();
-        outline.stage("Update the restored objects")
-                .lane("cluster")
-                .planned(update.planned(view, first, restored.deleted()))
-                .planned(publish.planned(first).filter(any -> otherCas))
-                .end()
-                .end();
-        var nodes = view.hosts().stream().filter(HostView::member).toList();
-        var restarting = outline.stage("Restart the nodes' agents");
-        nodes.forEach(host -> restarting
-                .lane(host.name())
-                .planned(restart.planned(host))
-                .planned(metadata.planned(host, "the Node is as old as the backup, or new", restored.registers(host)))
-                .end());
-        restarting.end();
-        podRanges(view, nodes, outline);
-        addons(view, first, point.backup()).ifPresent(step -> {
-            var lane = outline.stage("Update kubeadm's objects").lane("cluster").planned(step);
-            if (followsManifest(view, first)
-                    && !point.backup().kubernetesVersion().equals(view.version())) {
-                coreDns(view).forEach(lane::planned);
-            }
-            lane.end().end();
+    static Phase restartAgents() {
+        var restart = new RestartNodeAgents();
+        var metadata = new SetNodeMetadata();
+        return Phase.of("restart the nodes' agents", List.of(restart, metadata), (view, outline) -> {
+            var restored = new RestoredNodes(view, point(view));
+            var stage = outline.stage("Restart the nodes' agents");
+            nodes(view)
+                    .forEach(host -> stage.lane(host.name())
+                            .add(restart.planned(host))
+                            .add(metadata.planned(
+                                    host, "the Node is as old as the backup, or new", restored.registers(host))));
         });
-        // With hosts missing, rollouts cannot finish, and CoreDNS may have no node until the next apply.
-        if (nodes.size() == view.hosts().size()) {
-            outline.stage("Restart the system's workloads")
-                    .lane("cluster")
-                    .planned(workloads.planned(false).filter(any -> otherCas))
-                    .end()
-                    .end();
-            outline.stage("Check the cluster")
-                    .lane("cluster")
-                    .clusterSteps(List.of(components))
-                    .end()
-                    .eachHost(nodes, List.of(podNetwork))
-                    .end();
-            AfterOutage.outline(outline, "their pods may restart when the API returns");
-        }
     }
 
     /** flannel's bridge keeps its address when the Node gets another range. */
-    private void podRanges(ClusterView view, List<HostView> nodes, OutlineBuilder outline) {
+    static Phase updatePodRanges() {
+        var podRange = new RenewPodRange();
         var why = Difference.because("a node that joined after the backup may get a different pod range");
-        var stage = outline.stage("Update the pod network");
-        nodes.stream()
-                .filter(host ->
-                        "10-flannel.conflist".equals(host.facts().cluster().networkFile()))
-                .forEach(host -> stage.lane(host.name())
-                        .planned(podRange.planned(view, host, why, nodes.size() < 2))
-                        .end());
-        stage.end();
+        return Phase.of("update the pod network", List.of(podRange), (view, outline) -> {
+            var nodes = nodes(view);
+            var flannel = nodes.stream()
+                    .filter(host ->
+                            "10-flannel.conflist".equals(host.facts().cluster().networkFile()));
+            outline.stage("Update the pod network")
+                    .eachHost(flannel.toList(), host -> podRange.planned(view, host, why, nodes.size() < 2));
+        });
+    }
+
+    static Phase updateKubeadmObjects() {
+        return Phase.of("update kubeadm's objects", List.of(ADDONS), (view, outline) -> {
+                    var first = RestorePoint.inPlace(view).get(0);
+                    var backup = point(view).backup();
+                    var lane = outline.stage("Update kubeadm's objects")
+                            .lane("cluster")
+                            .add(addons(view, first, backup));
+                    if (followsManifest(view, first)
+                            && !backup.kubernetesVersion().equals(view.version())) {
+                        coreDns(view).forEach(lane::add);
+                    }
+                })
+                .using(Features.onCluster());
+    }
+
+    /** With hosts missing, rollouts cannot finish, and CoreDNS may have no node until the next apply. */
+    static Phase awaitRecovery() {
+        var workloads = new RestartWorkloads();
+        var components = new CheckComponents();
+        var network = new CheckPodNetwork();
+        var check = Phase.of("check the cluster", List.of(workloads, components, network), (view, outline) -> {
+            if (point(view).lineage().otherCas()) {
+                outline.stage("Restart the system's workloads").lane("cluster").add(workloads.planned(false));
+            }
+            var stage = outline.stage("Check the cluster");
+            stage.lane("cluster").needed(view, List.of(components));
+            stage.eachHost(view, view.hosts(), List.of(network));
+        });
+        var await = AfterOutage.awaitWorkloads(observed -> Optional.of("their pods may restart when the API returns"));
+        return Phase.group("wait for the cluster to recover", check, await)
+                .when(view -> view.hosts().stream().allMatch(HostView::member));
+    }
+
+    private static RestorePoint point(ClusterView view) {
+        return RestorePoint.of(view).orElseThrow();
+    }
+
+    private static List<HostView> nodes(ClusterView view) {
+        return view.hosts().stream().filter(HostView::member).toList();
     }
 
     /** kubeadm overwrites the manifest's settings for CoreDNS, so they are applied as in a new cluster. */
@@ -128,7 +140,7 @@ final class AfterRestore {
      * Joins render their static pods from kubeadm's configuration. A backup from before an upgrade also has older addons,
      * and may lack the binding that the API servers' certificates now rely on.
      */
-    private Optional<PlannedStep> addons(ClusterView view, HostView host, Backup backup) {
+    private static Optional<PlannedStep> addons(ClusterView view, HostView host, Backup backup) {
         var names = new ArrayList<String>();
         var why = new ArrayList<Difference>();
         if (followsManifest(view, host) && backup.kubernetesVersion().equals(view.version())) {
@@ -145,7 +157,7 @@ final class AfterRestore {
         }
         return names.isEmpty()
                 ? Optional.empty()
-                : Need.of(addons, host, why)
+                : Need.of(ADDONS, host, why)
                         .inputs(new RestoreAddons.Inputs(new KubeadmConfig(view).init(host), String.join(" ", names)))
                         .timeoutSeconds(180)
                         .skippable()

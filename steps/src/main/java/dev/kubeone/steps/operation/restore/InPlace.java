@@ -11,38 +11,33 @@ import dev.kubeone.steps.etcd.data.StartControlPlane;
 import dev.kubeone.steps.etcd.data.StopControlPlane;
 import dev.kubeone.steps.nodes.NotInAnotherCluster;
 import dev.kubeone.steps.nodes.UniqueIdentities;
-import dev.kubeone.steps.operation.OutlineBuilder;
-import dev.kubeone.steps.operation.Sequence;
-import dev.kubeone.steps.operation.SequenceSteps;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.os.OsCheck;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.restore.PrepareRestore;
 import dev.kubeone.steps.restore.RestorePoint;
 import dev.kubeone.steps.restore.UploadSnapshot;
-import dev.kubeone.steps.step.Step;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Restores a backup on existing control planes, all in parallel. Whatever can fail because of the backup or a full disk
  * happens before anything stops, and every API server is stopped before any member has the restored data.
  */
 final class InPlace {
+    private InPlace() {}
 
-    private final SequenceSteps own = new SequenceSteps();
-    private final TakeBackup takeBackup = own.add(new TakeBackup());
-    private final UploadSnapshot upload = own.add(new UploadSnapshot());
-    private final PrepareRestore prepare = own.add(new PrepareRestore());
-    private final StopControlPlane stop = own.add(new StopControlPlane());
-    private final RetireMember retire = own.add(new RetireMember());
-    private final ReplaceEtcdData replace = own.add(new ReplaceEtcdData());
-    private final StartControlPlane start = own.add(new StartControlPlane());
-    private final PruneKeptData prune = own.add(new PruneKeptData());
-    private final AfterRestore after = new AfterRestore();
-
-    Stream<Step<?>> steps() {
-        return Stream.concat(own.stream(), after.steps());
+    static Phase phases() {
+        return Phase.group(
+                "restore in place",
+                prepareData(),
+                stopControlPlanes(),
+                startControlPlanes(),
+                AfterRestore.updateObjects(),
+                AfterRestore.restartAgents(),
+                AfterRestore.updatePodRanges(),
+                AfterRestore.updateKubeadmObjects(),
+                AfterRestore.awaitRecovery());
     }
 
     static List<Guard> guards(ClusterView view) {
@@ -53,33 +48,58 @@ final class InPlace {
                 new ControlPlaneIntact(RestorePoint.inPlace(view)::contains));
     }
 
-    Sequence.Outline outline(ClusterView view, RestorePoint point) {
-        var hosts = RestorePoint.inPlace(view);
-        var replacement = point.replacement();
-        var outline = new OutlineBuilder(view);
-        prepare(view, point, outline);
-
-        var stopping = outline.stage("Stop the control planes");
-        for (var host : view.controlPlanes()) {
-            if (host.member()) {
-                stopping.lane(host.name()).planned(stop.planned(host, false)).end();
-            } else if (host.facts().cluster().etcdData()) {
-                stopping.lane(host.name())
-                        .planned(retire.planned(host, replacement))
-                        .end();
+    private static Phase prepareData() {
+        var backup = new TakeBackup();
+        var prune = new PruneKeptData();
+        var upload = new UploadSnapshot();
+        var prepare = new PrepareRestore();
+        return Phase.of("prepare the restored data", List.of(backup, prune, upload, prepare), (view, outline) -> {
+            var point = RestorePoint.of(view).orElseThrow();
+            var members = members(view, point);
+            var stage = outline.stage("Prepare the restored data");
+            if (point.members().stream().anyMatch(MemberData::responds)) {
+                var undo = backup.planned(view, "keeps the current state, so that the restore can be undone");
+                stage.lane("cluster")
+                        .add(undo.map(step -> step.toBuilder()
+                                .id(step.id() + Backup.BEFORE_RESTORE)
+                                .build()));
             }
-        }
-        stopping.end();
+            members.forEach(member -> stage.lane(member.host().name())
+                    .add(prune.beforeRestore(
+                            member.host(), point.replacement(), point.backup().bytes()))
+                    .add(upload.planned(member.host(), point.backup(), point.replacement()))
+                    .add(prepare.planned(view, point, member, members)));
+            var retired = view.controlPlanes().stream()
+                    .filter(host -> !host.member() && host.facts().cluster().etcdData());
+            stage.eachHost(retired.toList(), host -> prune.beforeRetirement(host, point.replacement()));
+        });
+    }
 
-        var starting = outline.stage("Start the control planes with the restored data");
-        hosts.forEach(host -> starting.lane(host.name())
-                .planned(replace.planned(host, replacement))
-                .planned(start.planned(host, replacement, point.expected(members(view, point))))
-                .end());
-        starting.end();
+    private static Phase stopControlPlanes() {
+        var stop = new StopControlPlane();
+        var retire = new RetireMember();
+        return Phase.of("stop the control planes", List.of(stop, retire), (view, outline) -> {
+            var replacement = RestorePoint.of(view).orElseThrow().replacement();
+            var hosts = view.controlPlanes().stream()
+                    .filter(host -> host.member() || host.facts().cluster().etcdData());
+            outline.stage("Stop the control planes")
+                    .eachHost(
+                            hosts.toList(),
+                            host -> host.member() ? stop.planned(host, false) : retire.planned(host, replacement));
+        });
+    }
 
-        after.add(view, point, outline);
-        return outline.outline();
+    private static Phase startControlPlanes() {
+        var replace = new ReplaceEtcdData();
+        var start = new StartControlPlane();
+        return Phase.of("start the control planes", List.of(replace, start), (view, outline) -> {
+            var point = RestorePoint.of(view).orElseThrow();
+            var stage = outline.stage("Start the control planes with the restored data");
+            RestorePoint.inPlace(view)
+                    .forEach(host -> stage.lane(host.name())
+                            .add(replace.planned(host, point.replacement()))
+                            .add(start.planned(host, point.replacement(), point.expected(members(view, point)))));
+        });
     }
 
     private static List<PrepareRestore.Member> members(ClusterView view, RestorePoint point) {
@@ -88,31 +108,5 @@ final class InPlace {
                         .filter(member -> member.host().equals(host.name()))
                         .map(member -> new PrepareRestore.Member(host, member.name(), member.peerUrl())))
                 .toList();
-    }
-
-    private void prepare(ClusterView view, RestorePoint point, OutlineBuilder outline) {
-        var members = members(view, point);
-        var stage = outline.stage("Prepare the restored data");
-        if (point.members().stream().anyMatch(MemberData::responds)) {
-            stage.lane("cluster")
-                    .planned(takeBackup
-                            .planned(view, "keeps the current state, so that the restore can be undone")
-                            .map(step -> step.toBuilder()
-                                    .id(step.id() + Backup.BEFORE_RESTORE)
-                                    .build()))
-                    .end();
-        }
-        members.forEach(member -> stage.lane(member.host().name())
-                .planned(prune.beforeRestore(
-                        member.host(), point.replacement(), point.backup().bytes()))
-                .planned(upload.planned(member.host(), point.backup(), point.replacement()))
-                .planned(prepare.planned(view, point, member, members))
-                .end());
-        view.controlPlanes().stream()
-                .filter(host -> !host.member() && host.facts().cluster().etcdData())
-                .forEach(host -> stage.lane(host.name())
-                        .planned(prune.beforeRetirement(host, point.replacement()))
-                        .end());
-        stage.end();
     }
 }

@@ -5,7 +5,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.data.Replacement;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
-import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.operation.install.InstallOperation;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -16,18 +16,12 @@ import dev.kubeone.steps.restore.RestoreLoss;
 import dev.kubeone.steps.restore.RestorePoint;
 import dev.kubeone.steps.restore.RestoredNodes;
 import dev.kubeone.steps.restore.RevokedCredentials;
-import dev.kubeone.steps.sequence.AfterOutage;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.versions.SameVersion;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Restores a backup in place if a control plane of the manifest is still a node, and otherwise onto new hosts. */
-public final class RestoreOperation implements Operation, Sequence {
-
-    private final InPlace inPlace = new InPlace();
-    private final OnNewHosts onNewHosts = new OnNewHosts();
-
+public final class RestoreOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
         var backup = List.of(
@@ -78,8 +72,8 @@ public final class RestoreOperation implements Operation, Sequence {
     }
 
     @Override
-    public Sequence sequence() {
-        return this;
+    public Phase phases() {
+        return Phase.either(view -> RestorePoint.inPlace(view).isEmpty(), OnNewHosts.phases(), InPlace.phases());
     }
 
     /** The marker identifies the request, not the backup, which can be restored more than once. */
@@ -87,17 +81,5 @@ public final class RestoreOperation implements Operation, Sequence {
     public Completion completion(ClusterView view) {
         return Completion.byMarker(
                 Replacement.id(view.options(RunKind.RestoreOptions.class).requestedAtMs()));
-    }
-
-    @Override
-    public Stream<Step<?>> steps() {
-        return Stream.of(inPlace.steps(), onNewHosts.steps(), AfterOutage.steps())
-                .flatMap(steps -> steps);
-    }
-
-    @Override
-    public Outline outline(ClusterView view) {
-        var point = RestorePoint.of(view).orElseThrow();
-        return RestorePoint.inPlace(view).isEmpty() ? onNewHosts.outline(view, point) : inPlace.outline(view, point);
     }
 }

@@ -9,7 +9,7 @@ import dev.kubeone.steps.nodes.NodesReady;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
-import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.pki.CaKeysPresent;
 import dev.kubeone.steps.pki.CertificatesHold;
 import dev.kubeone.steps.pki.OpenRotation;
@@ -129,8 +129,8 @@ public final class RotateOperation implements Operation {
     }
 
     @Override
-    public Sequence sequence() {
-        return new RotateSequence();
+    public Phase phases() {
+        return RotatePhases.all();
     }
 
     /** After one phase the next one could be planned, so the marker ends the request. */

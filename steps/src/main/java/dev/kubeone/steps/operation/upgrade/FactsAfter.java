@@ -13,29 +13,29 @@ import dev.kubeone.steps.apiserver.ControlPlaneFiles;
 import dev.kubeone.steps.etcd.storage.EtcdVersion;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.kubernetes.Cordon;
+import dev.kubeone.steps.operation.Release;
 import dev.kubeone.steps.packages.Repositories;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.runtime.ContainerdVersion;
-import dev.kubeone.steps.versions.UpgradePath;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Predicts the facts after one hop of an upgrade, for planning the next hop. Has no side effects. */
+/** Predicts the facts after one release of an upgrade, for planning the next one. Has no side effects. */
 final class FactsAfter {
     private final ClusterView at;
-    private final UpgradePath.Hop hop;
+    private final Release release;
 
-    /** @param at the view from which the hop was planned */
-    FactsAfter(ClusterView at, UpgradePath.Hop hop) {
+    /** @param at the view from which the release was planned */
+    FactsAfter(ClusterView at, Release release) {
         this.at = at;
-        this.hop = hop;
+        this.release = release;
     }
 
-    /** Returns the view for planning the next hop or the steps after the upgrade. */
-    ClusterView picture() {
+    /** Returns the view for planning the next release or the steps after the upgrade. */
+    ClusterView view() {
         return at.seeing(facts());
     }
 
@@ -49,13 +49,13 @@ final class FactsAfter {
 
     private HostFacts host(HostView view) {
         var facts = view.facts();
-        var fetched = view.controlPlane() || hop.movesKubelets();
+        var fetched = view.controlPlane() || release.upgradesKubelets();
         return facts.toBuilder()
                 .software(fetched ? software(view) : facts.software())
                 .checks(fetched ? checks(view) : facts.checks())
                 .files(fetched ? files(view) : facts.files())
                 .components(view.controlPlane() ? components(view) : facts.components())
-                .record(hop.movesKubelets() ? recorded() : facts.record())
+                .record(release.upgradesKubelets() ? recorded() : facts.record())
                 .build();
     }
 
@@ -67,18 +67,18 @@ final class FactsAfter {
     }
 
     private RecordFacts recorded() {
-        return new RecordFacts(hop.version(), List.of());
+        return new RecordFacts(release.version(), List.of());
     }
 
     private Software software(HostView host) {
         var now = host.facts().software();
         return new Software(
                 ContainerdVersion.nextLine(at, host)
-                        .filter(any -> hop.movesKubelets())
+                        .filter(any -> release.upgradesKubelets())
                         .orElse(now.containerd()),
-                hop.movesKubelets() ? hop.version() : now.kubelet(),
-                hop.version(),
-                hop.movesKubelets() ? hop.version() : now.kubectl(),
+                release.upgradesKubelets() ? release.version() : now.kubelet(),
+                release.version(),
+                release.upgradesKubelets() ? release.version() : now.kubectl(),
                 now.cniPlugins(),
                 now.held(),
                 now.activeUnits(),
@@ -105,12 +105,12 @@ final class FactsAfter {
         var now = host.facts().components();
         var flags = ComponentFlags.wanted(at, host);
         var versions = new HashMap<>(now.versions());
-        ComponentFacts.OF_KUBERNETES.forEach(name -> versions.computeIfPresent(name, (pod, old) -> hop.version()));
+        ComponentFacts.OF_KUBERNETES.forEach(name -> versions.computeIfPresent(name, (pod, old) -> release.version()));
         EtcdVersion.selected(at).ifPresent(tag -> versions.replace("etcd", tag));
         return now.toBuilder()
                 .versions(versions)
                 .unfinished("")
-                .upgraded(hop.version())
+                .upgraded(release.version())
                 .apiServerFlags(
                         now.apiServerFlags().isEmpty()
                                 ? Map.of()
@@ -122,9 +122,9 @@ final class FactsAfter {
     private ApiFacts api(ApiFacts now) {
         var ours = at.hosts().stream().map(HostView::nodeName).collect(Collectors.toSet());
         var nodes = now.nodes().stream()
-                .map(node -> hop.movesKubelets() && ours.contains(node.name()) ? moved(node) : node)
+                .map(node -> release.upgradesKubelets() && ours.contains(node.name()) ? moved(node) : node)
                 .toList();
-        return now.toBuilder().version(hop.version()).nodes(nodes).build();
+        return now.toBuilder().version(release.version()).nodes(nodes).build();
     }
 
     private NodeFacts moved(NodeFacts node) {
@@ -132,7 +132,7 @@ final class FactsAfter {
         var closedByUs = annotations.remove(Cordon.CORDONED) != null;
         return node.toBuilder()
                 .schedulable(node.schedulable() || closedByUs)
-                .kubeletVersion(hop.version())
+                .kubeletVersion(release.version())
                 .annotations(annotations)
                 .build();
     }

@@ -54,7 +54,7 @@ public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptSt
     }
 
     /** Plans the step for an intermediate version that only the control plane uses. */
-    public Optional<PlannedStep> passing(ClusterView view, HostView host) {
+    public Optional<PlannedStep> forControlPlane(ClusterView view, HostView host) {
         return planned(view, host, host.controlPlane() ? "kubeadm" : "");
     }
 

@@ -58,7 +58,7 @@ public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, 
     }
 
     /** Fetches only images, for a hop that upgrades only the control plane. */
-    public Optional<PlannedStep> passing(ClusterView view, HostView host) {
+    public Optional<PlannedStep> forControlPlane(ClusterView view, HostView host) {
         return NodeVersion.controlPlaneDiffers(view, host) ? planned(view, host, "") : Optional.empty();
     }
 

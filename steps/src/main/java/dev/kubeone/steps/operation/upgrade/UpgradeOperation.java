@@ -25,7 +25,7 @@ import dev.kubeone.steps.nodes.RenamedHosts;
 import dev.kubeone.steps.nodes.SelectedHosts;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
-import dev.kubeone.steps.operation.Sequence;
+import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.operation.patch.Maintenance;
 import dev.kubeone.steps.pki.CertificatesHold;
 import dev.kubeone.steps.pki.NoCaRotation;
@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 public final class UpgradeOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
-        var returns = new ReturnsAfterReboot(Maintenance.toPatchIfRequested(view)::disturbs);
+        var returns = new ReturnsAfterReboot(Maintenance.toPatchIfRequested(view)::takesOutOfService);
         return Stream.concat(Stream.of(new SelectedHosts(true), HostUpdates.known(), returns), guards(false).stream())
                 .toList();
     }
@@ -58,8 +58,8 @@ public final class UpgradeOperation implements Operation {
     }
 
     @Override
-    public Sequence sequence() {
-        return new UpgradeSequence();
+    public Phase phases() {
+        return UpgradePhases.all();
     }
 
     @Override
@@ -112,7 +112,7 @@ public final class UpgradeOperation implements Operation {
     }
 
     static boolean drains(ClusterView view, HostView host) {
-        return !host.facts().software().kubelet().equals(view.version())
-                || Maintenance.toPatchIfRequested(view).disturbs(host);
+        var patch = Maintenance.toPatchIfRequested(view);
+        return !host.facts().software().kubelet().equals(view.version()) || patch.takesOutOfService(host);
     }
 }

@@ -8,8 +8,8 @@ import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.UpgradeExample;
-import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.planner.Planner;
 import dev.kubeone.steps.step.Step;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class FullEtcdTest {
         assertThat(full.planned(cluster(NOSPACE)))
                 .extracting(PlannedStep::name)
                 .containsExactly("CompactEtcd", "DefragmentEtcd", "DisarmEtcd", "CheckEtcdWrites")
-                .isEqualTo(full.steps().map(Step::name).toList());
+                .isEqualTo(full.steps().stream().map(Step::name).toList());
         assertThat(full.applies(cluster(NOSPACE))).isTrue();
 
         for (var other : List.of(

@@ -9,8 +9,8 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.Golden;
-import dev.kubeone.steps.operation.Planner;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.planner.Planner;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +69,7 @@ class InstallSequenceTest {
                 .build();
         var view = Example.wanted(
                 manifest, Example.facts(manifest, f -> f.host().equals("w-1") ? f : Example.with(f, member)));
-        var outline = new InstallSequence().outline(view);
+        var outline = new InstallOperation().outline(view);
         var names = outline.stages().stream()
                 .flatMap(stage -> stage.lanes().stream())
                 .flatMap(lane -> lane.steps().stream())

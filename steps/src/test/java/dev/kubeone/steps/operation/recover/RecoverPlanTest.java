@@ -10,7 +10,7 @@ import dev.kubeone.steps.InstalledCluster;
 import dev.kubeone.steps.etcd.data.MemberData;
 import dev.kubeone.steps.etcd.data.MemberData.Led;
 import dev.kubeone.steps.etcd.data.MemberData.State;
-import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.planner.Planner;
 import dev.kubeone.steps.recover.Survivors;
 import java.util.List;
 import java.util.Map;

@@ -72,7 +72,7 @@ class NextFlagsIT {
                 .to(version);
         var step = new FindVersion();
         var inputs = new HashMap<>(
-                step.passing(view, view.controlPlanes().get(0)).orElseThrow().inputs());
+                step.forControlPlane(view, view.controlPlanes().get(0)).orElseThrow().inputs());
         inputs.put("MIRROR", MirrorReleases.DIRECTORY.getParent().toString());
         return host.command("ctr", CTR).command("curl", "true").tryJob(step.script("binaries"), inputs);
     }

@@ -10,7 +10,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.kubeadm.KubeadmSettings;
-import dev.kubeone.steps.operation.Planner;
+import dev.kubeone.steps.planner.Planner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -77,7 +77,7 @@ class UpgradeSequenceTest {
 
     @Test
     void planContainsManifestLimitsForRebatching() {
-        var rollout = new UpgradeSequence()
+        var rollout = new UpgradeOperation()
                 .outline(UpgradeExample.at("1.33.13").wanted())
                 .batchPolicy();
 
@@ -98,7 +98,7 @@ class UpgradeSequenceTest {
                 List.of(new UpgradeGates.Http("shop", "http://shop.default.svc/healthz", 204)),
                 List.of(new UpgradeGates.Job("smoke", "default", "smoke")));
 
-        var stages = new UpgradeSequence()
+        var stages = new UpgradeOperation()
                 .outline(UpgradeExample.at("1.33.13").to("1.35.4").gates(gates).wanted())
                 .stages();
 
@@ -203,7 +203,7 @@ class UpgradeSequenceTest {
     }
 
     private static List<PlannedStep> steps(UpgradeExample example) {
-        return new UpgradeSequence()
+        return new UpgradeOperation()
                 .outline(example.wanted()).stages().stream()
                         .flatMap(stage -> stage.lanes().stream())
                         .flatMap(lane -> lane.steps().stream())
@@ -212,7 +212,7 @@ class UpgradeSequenceTest {
 
     private static String text(UpgradeExample example) {
         var text = new StringBuilder();
-        new UpgradeSequence().outline(example.wanted()).stages().forEach(stage -> {
+        new UpgradeOperation().outline(example.wanted()).stages().forEach(stage -> {
             text.append(stage.title()).append('\n');
             stage.lanes().forEach(lane -> {
                 text.append("  ").append(lane.title()).append('\n');

@@ -1,7 +1,7 @@
 package dev.kubeone.steps.feature;
 
 /** The point in a host's lifecycle at which a feature's step runs. */
-public enum Phase {
+public enum HostPhase {
     /** Before the host becomes a node, and on a node that has drifted. */
     PREPARE,
     /** Only on an existing node that has drifted. */

@@ -1,4 +1,4 @@
-package dev.kubeone.steps.operation;
+package dev.kubeone.steps.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -3,7 +3,7 @@ package dev.kubeone.workflows.orchestration;
 import dev.kubeone.model.run.RunState;
 
 /** The current phase of a run and what it is waiting for. */
-final class Phase {
+final class RunPhase {
     private RunState state = RunState.OBSERVING;
     private String text = "";
     private long sinceMs;
@@ -11,7 +11,7 @@ final class Phase {
     private String awaitedPart = "";
 
     /** @param startedAtMs the run's start time, in epoch milliseconds */
-    Phase(long startedAtMs) {
+    RunPhase(long startedAtMs) {
         sinceMs = startedAtMs;
     }
 

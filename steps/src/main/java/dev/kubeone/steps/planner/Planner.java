@@ -1,4 +1,4 @@
-package dev.kubeone.steps.operation;
+package dev.kubeone.steps.planner;
 
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.plan.Plan;
@@ -8,6 +8,8 @@ import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.steps.hooks.DrainHooks;
 import dev.kubeone.steps.machines.MachineScope;
+import dev.kubeone.steps.operation.Operation;
+import dev.kubeone.steps.operation.Outline;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.FormerCluster;
 import dev.kubeone.steps.plan.Guard;
@@ -36,7 +38,7 @@ public final class Planner {
                 guards.stream().flatMap(guard -> guard.blockers(view).stream()).toList();
         // Steps read facts that a blocked host may not have reported.
         var proceeds = blockers.isEmpty() && !complete;
-        var outline = proceeds ? operation.sequence().outline(view) : Sequence.Outline.EMPTY;
+        var outline = proceeds ? operation.outline(view) : Outline.EMPTY;
         var found = outline.findings().stream()
                 .flatMap(finding -> Stream.of(finding.what(), finding.what() + " → " + finding.next()))
                 .toList();

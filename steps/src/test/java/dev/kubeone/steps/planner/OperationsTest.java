@@ -1,5 +1,6 @@
-package dev.kubeone.steps.operation;
+package dev.kubeone.steps.planner;
 
+import dev.kubeone.steps.step.ScriptStep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.RunKind;
@@ -33,7 +34,7 @@ class OperationsTest {
     void theMarkerIsWrittenAsItIsAndOnlyOnce(@TempDir Path directory) throws Exception {
         var file = directory.resolve("completed/restore");
         var script = new ProcessBuilder(
-                "bash", "-c", new RecordCompletion("", "").script("").text());
+                "bash", "-c", ((ScriptStep) Operations.step("RecordCompletion")).script("").text());
         script.environment().putAll(Map.of("FILE", file.toString(), "MARKER", "@@HOME@@ $(id)"));
 
         assertThat(script.start().getInputStream())

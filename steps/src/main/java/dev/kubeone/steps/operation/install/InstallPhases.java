@@ -1,0 +1,93 @@
+package dev.kubeone.steps.operation.install;
+
+import dev.kubeone.model.messages.RunScope;
+import dev.kubeone.steps.addons.CheckReadiness;
+import dev.kubeone.steps.cloud.CheckCloudNodes;
+import dev.kubeone.steps.controlplane.CheckComponents;
+import dev.kubeone.steps.feature.HostPhase;
+import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.network.CheckNetworkPolicy;
+import dev.kubeone.steps.network.CheckPodNetwork;
+import dev.kubeone.steps.operation.Phase;
+import dev.kubeone.steps.packages.PullImages;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.sequence.ClusterFindings;
+import dev.kubeone.steps.sequence.ComponentChecks;
+import dev.kubeone.steps.sequence.Drift;
+import dev.kubeone.steps.sequence.MachineStages;
+import dev.kubeone.steps.step.Step;
+import java.util.List;
+
+/** Creates a cluster or completes its installation. The features define the steps, and this class defines their order. */
+public final class InstallPhases {
+    private InstallPhases() {}
+
+    public static Phase all() {
+        return with(JoiningHosts.joinHosts());
+    }
+
+    /** Existing nodes are configured before the joins, because new ones inherit the cluster's configuration. */
+    public static Phase with(Phase joinHosts) {
+        var install = Phase.group(
+                "install",
+                Drift.fixEveryKind(),
+                Drift.configureNodes(observed -> false),
+                joinHosts,
+                Drift.protectEtcd(),
+                Drift.reconcileAddons(),
+                MachineStages.rollOutMachines(),
+                checkCluster(),
+                reportFindings());
+        return Phase.either(InstallPhases::preparesOnly, prepareHosts(), install);
+    }
+
+    /** Whether the run stops after it has prepared the hosts that are not nodes yet. */
+    public static boolean preparesOnly(ClusterView view) {
+        return view.options(RunScope.class).prepareOnly() && !view.joining().isEmpty();
+    }
+
+    /** Images are pulled until a host has joined, so that step would never be up to date. */
+    private static Phase prepareHosts() {
+        var steps = Features.onHosts(HostPhase.PREPARE).stream()
+                .filter(step -> !(step instanceof PullImages))
+                .toList();
+        return Phase.of(
+                "prepare the hosts",
+                steps,
+                (view, outline) -> outline.stage("Prepare hosts").eachHost(view, view.joining(), steps));
+    }
+
+    /** Checks the whole cluster after any change, because the run may resume an earlier install. */
+    private static Phase checkCluster() {
+        var cloudNodes = new CheckCloudNodes();
+        var readiness = new CheckReadiness();
+        var components = new CheckComponents();
+        var network = new CheckPodNetwork();
+        var steps = List.<Step<?>>of(cloudNodes, readiness, components, network, new CheckNetworkPolicy());
+        return Phase.of("check the cluster", steps, (view, outline) -> {
+            if (!outline.isEmpty() || !view.hosts().stream().allMatch(InstallPhases::ready)) {
+                var stage = outline.stage("Check the cluster");
+                stage.lane("cluster")
+                        .needed(view, List.of(cloudNodes))
+                        .add(readiness.needed(view))
+                        .needed(view, List.of(components));
+                stage.eachHost(view, view.hosts(), List.of(network));
+                ComponentChecks.checkPolicies(view, view.hosts(), outline);
+            }
+        });
+    }
+
+    /** Planned steps may resolve findings. Without steps, the cluster may still have problems to report. */
+    private static Phase reportFindings() {
+        return Phase.of("report the findings", List.of(), (view, outline) -> {
+            if (outline.isEmpty()) {
+                ClusterFindings.of(view).forEach(outline::found);
+            }
+        });
+    }
+
+    private static boolean ready(HostView host) {
+        return host.node() != null && host.node().ready();
+    }
+}

@@ -67,24 +67,25 @@ public final class HelmClient {
     private record Inputs(String chart, Path kubeconfig, List<Path> values) {}
 
     private static void prepared(HelmRelease release, Consumer<Inputs> deployment) {
-        try (var folder = new TemporaryDirectory(TEMPORARY)) {
+        try (var directory = new TemporaryDirectory(TEMPORARY)) {
             var values = new ArrayList<Path>();
             for (var text : release.values()) {
-                values.add(folder.write("values-" + values.size() + ".yaml", text));
+                values.add(directory.write("values-" + values.size() + ".yaml", text));
             }
             var chart = release.chart() instanceof HelmChart.InRegistry pulled
                     ? pulled.reference()
-                    : folder.write("chart.tgz", ((HelmChart.Archive) release.chart()).content())
+                    : directory
+                            .write("chart.tgz", ((HelmChart.Archive) release.chart()).content())
                             .toString();
-            deployment.accept(new Inputs(chart, emptyKubeconfig(folder), values));
+            deployment.accept(new Inputs(chart, emptyKubeconfig(directory), values));
         } catch (IOException e) {
             throw new UncheckedIOException("could not prepare the Helm release", e);
         }
     }
 
     /** The library loads a kubeconfig file before it applies ours, and fails if the user's own is broken. */
-    private static Path emptyKubeconfig(TemporaryDirectory folder) throws IOException {
-        return folder.write("kubeconfig", "");
+    private static Path emptyKubeconfig(TemporaryDirectory directory) throws IOException {
+        return directory.write("kubeconfig", "");
     }
 
     private static void when(boolean wanted, Runnable option) {
@@ -99,11 +100,11 @@ public final class HelmClient {
      * @throws HelmFailedException if the release could not be uninstalled
      */
     public void uninstall(String namespace, String name) {
-        try (var folder = new TemporaryDirectory(TEMPORARY)) {
+        try (var directory = new TemporaryDirectory(TEMPORARY)) {
             call(Helm.uninstall(name)
                     .withNamespace(namespace)
                     .ignoreNotFound()
-                    .withKubeConfig(emptyKubeconfig(folder))
+                    .withKubeConfig(emptyKubeconfig(directory))
                     .withKubeConfigContents(kubeconfig));
         } catch (IOException e) {
             throw new UncheckedIOException("could not prepare the Helm release", e);

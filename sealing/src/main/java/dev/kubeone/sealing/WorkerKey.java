@@ -43,23 +43,23 @@ public final class WorkerKey {
     }
 
     /**
-     * Loads the keys in {@code folder}, generating one if none exists.
+     * Loads the keys in {@code directory}, generating one if none exists.
      *
      * @throws SealingException if a key cannot be read or created
      */
-    public static WorkerKey in(Path folder) {
+    public static WorkerKey in(Path directory) {
         try {
-            var file = folder.resolve(FILE);
+            var file = directory.resolve(FILE);
             if (!Files.exists(file)) {
-                make(folder, file);
+                make(directory, file);
             }
             var current = read(file);
-            write(folder, folder.resolve(PUBLIC_FILE), current.publicKeyset());
+            write(directory, directory.resolve(PUBLIC_FILE), current.publicKeyset());
             var openers = new ArrayList<Opener>();
             var macs = new ArrayList<SecretKeySpec>();
             openers.add(current.opener());
             macs.add(mac(file));
-            try (var former = Files.newDirectoryStream(folder, FORMER)) {
+            try (var former = Files.newDirectoryStream(directory, FORMER)) {
                 for (var path : former) {
                     if (!path.endsWith(PUBLIC_FILE)) {
                         openers.add(read(path).opener());
@@ -69,7 +69,7 @@ public final class WorkerKey {
             }
             return new WorkerKey(current, openers, macs);
         } catch (IOException | GeneralSecurityException cause) {
-            throw new SealingException("the worker key in " + folder + " cannot be read or created", cause);
+            throw new SealingException("the worker key in " + directory + " cannot be read or created", cause);
         }
     }
 
@@ -130,12 +130,12 @@ public final class WorkerKey {
     }
 
     // Uses a hard link so that two workers that start concurrently end up with the same key.
-    private static void make(Path folder, Path file) throws IOException, GeneralSecurityException {
-        Files.createDirectories(folder);
+    private static void make(Path directory, Path file) throws IOException, GeneralSecurityException {
+        Files.createDirectories(directory);
         Hpke.ready();
         var keyset = TinkJsonProtoKeysetFormat.serializeKeyset(
                 KeysetHandle.generateNew(Hpke.parameters()), InsecureSecretKeyAccess.get());
-        var beside = temporary(folder);
+        var beside = temporary(directory);
         try {
             Files.writeString(beside, keyset);
             Files.createLink(file, beside);
@@ -146,16 +146,16 @@ public final class WorkerKey {
         }
     }
 
-    private static Path temporary(Path folder) throws IOException {
+    private static Path temporary(Path directory) throws IOException {
         var mine = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        return Files.createTempFile(folder, ".worker-key", "", mine);
+        return Files.createTempFile(directory, ".worker-key", "", mine);
     }
 
-    private static void write(Path folder, Path file, String text) throws IOException {
+    private static void write(Path directory, Path file, String text) throws IOException {
         if (Files.exists(file) && Files.readString(file).equals(text)) {
             return;
         }
-        var beside = temporary(folder);
+        var beside = temporary(directory);
         Files.writeString(beside, text);
         Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }

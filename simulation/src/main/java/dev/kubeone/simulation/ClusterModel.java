@@ -49,11 +49,11 @@ final class ClusterModel {
     }
 
     ClusterRecord record() {
-        return ClusterRecord.read(world.folder(), name);
+        return ClusterRecord.read(world.directory(), name);
     }
 
     List<Member> members() {
-        return world.folder().hostKeys().stream()
+        return world.directory().hostKeys().stream()
                 .map(world::host)
                 .flatMap(host -> member(host).stream())
                 .toList();
@@ -68,7 +68,7 @@ final class ClusterModel {
 
     boolean controlPlaneJoinsBeside(SimulatedHost host) {
         var now = world.clock().nowMs();
-        return world.folder().hostKeys().stream()
+        return world.directory().hostKeys().stream()
                 .filter(key -> !key.equals(host.key()))
                 .flatMap(key -> world.host(key).jobs().stream())
                 .anyMatch(job -> job.scope().equals(name) && job.name().equals("JoinControlPlane") && !job.over(now));
@@ -85,7 +85,7 @@ final class ClusterModel {
     ApiFacts facts() {
         var record = record();
         var members = members();
-        var closed = DrainRecord.read(world.folder(), name).closed().keySet();
+        var closed = DrainRecord.read(world.directory(), name).closed().keySet();
         return ApiFacts.NONE.toBuilder()
                 .reachable(true)
                 .version(first(members).model().controlPlaneVersion())
@@ -118,7 +118,7 @@ final class ClusterModel {
 
     Optional<Member> node(String node) {
         // The host with the same name almost always matches, which avoids reading the others.
-        var named = world.folder().hostsNamed(node).stream()
+        var named = world.directory().hostsNamed(node).stream()
                 .flatMap(key -> member(world.host(key)).stream())
                 .filter(member -> member.node().equals(node))
                 .findFirst();

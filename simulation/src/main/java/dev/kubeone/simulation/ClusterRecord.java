@@ -86,15 +86,16 @@ record ClusterRecord(
                 applied, objects, deployments, podNetworkSinceMs, nodes, tokens, probes, sets, changed);
     }
 
-    static ClusterRecord read(StateDirectory folder, String cluster) {
-        return folder.reread(folder.cluster(cluster).resolve("cluster.json"), ClusterRecord.class)
+    static ClusterRecord read(StateDirectory directory, String cluster) {
+        return directory
+                .reread(directory.cluster(cluster).resolve("cluster.json"), ClusterRecord.class)
                 .orElse(EMPTY);
     }
 
-    static void change(StateDirectory folder, String cluster, UnaryOperator<ClusterRecord> change) {
-        var home = folder.cluster(cluster);
+    static void change(StateDirectory directory, String cluster, UnaryOperator<ClusterRecord> change) {
+        var home = directory.cluster(cluster);
         new DirectoryLock(home).locked(() -> {
-            var before = read(folder, cluster);
+            var before = read(directory, cluster);
             var after = change.apply(before);
             if (!after.equals(before)) {
                 StateDirectory.write(home.resolve("cluster.json"), after);

@@ -15,15 +15,15 @@ record ClusterStore(SimulatedWorld world, ClusterModel cluster) {
     }
 
     void change(UnaryOperator<ClusterRecord> change) {
-        ClusterRecord.change(world.folder(), cluster.name(), change);
+        ClusterRecord.change(world.directory(), cluster.name(), change);
     }
 
     DrainRecord drains() {
-        return DrainRecord.read(world.folder(), cluster.name());
+        return DrainRecord.read(world.directory(), cluster.name());
     }
 
     void changeDrains(UnaryOperator<DrainRecord> change) {
-        DrainRecord.change(world.folder(), cluster.name(), change);
+        DrainRecord.change(world.directory(), cluster.name(), change);
     }
 
     long nowMs() {

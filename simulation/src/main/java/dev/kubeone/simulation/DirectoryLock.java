@@ -19,22 +19,22 @@ final class DirectoryLock {
     /** File locks only exclude other processes. These locks exclude other threads. */
     private static final ConcurrentMap<Path, ReentrantLock> THREADS = new ConcurrentHashMap<>();
 
-    private final Path folder;
+    private final Path directory;
     private final ReentrantLock threads;
 
-    DirectoryLock(Path folder) {
-        this.folder = folder;
-        this.threads = THREADS.computeIfAbsent(folder.toAbsolutePath().normalize(), path -> new ReentrantLock());
+    DirectoryLock(Path directory) {
+        this.directory = directory;
+        this.threads = THREADS.computeIfAbsent(directory.toAbsolutePath().normalize(), path -> new ReentrantLock());
     }
 
     <T> T locked(Supplier<T> work) {
         threads.lock();
         try {
-            if (!Files.isDirectory(folder)) {
-                Files.createDirectories(folder);
+            if (!Files.isDirectory(directory)) {
+                Files.createDirectories(directory);
             }
             try (var channel = FileChannel.open(
-                            folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                            directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     var lock = channel.lock()) {
                 if (!lock.isValid()) {
                     throw new IOException("the lock was lost");
@@ -42,7 +42,7 @@ final class DirectoryLock {
                 return work.get();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("lock " + folder, e);
+            throw new UncheckedIOException("lock " + directory, e);
         } finally {
             threads.unlock();
         }

@@ -18,15 +18,15 @@ record DrainRecord(Map<String, Boolean> closed, Map<String, Long> gone) {
         gone = gone == null ? Map.of() : Map.copyOf(gone);
     }
 
-    static DrainRecord read(StateDirectory folder, String cluster) {
-        return StateDirectory.read(folder.cluster(cluster).resolve("drains.json"), DrainRecord.class)
+    static DrainRecord read(StateDirectory directory, String cluster) {
+        return StateDirectory.read(directory.cluster(cluster).resolve("drains.json"), DrainRecord.class)
                 .orElse(EMPTY);
     }
 
-    static void change(StateDirectory folder, String cluster, UnaryOperator<DrainRecord> change) {
-        var home = folder.cluster(cluster);
+    static void change(StateDirectory directory, String cluster, UnaryOperator<DrainRecord> change) {
+        var home = directory.cluster(cluster);
         new DirectoryLock(home).locked(() -> {
-            var after = change.apply(read(folder, cluster));
+            var after = change.apply(read(directory, cluster));
             StateDirectory.write(home.resolve("drains.json"), after);
             return after;
         });

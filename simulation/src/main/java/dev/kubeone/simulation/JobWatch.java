@@ -23,24 +23,24 @@ final class JobWatch {
     /** @return the finished attempt */
     LedgerEntry untilOver(OutputListener output) {
         var clock = world.clock();
-        var told = 0;
+        var emitted = 0;
         var lastSign = clock.nowMs();
         for (var now = lastSign; !current().over(now); now = clock.nowMs()) {
-            var heard = emit(output, told, now);
-            if (heard > told || now - lastSign >= SIGN_OF_LIFE_MS) {
+            var heard = emit(output, emitted, now);
+            if (heard > emitted || now - lastSign >= SIGN_OF_LIFE_MS) {
                 lastSign = now;
-                if (heard == told) {
+                if (heard == emitted) {
                     output.line(null);
                 }
-                told = heard;
+                emitted = heard;
             }
-            var next = told < entry.lines().size() ? entry.lineAtMs(told) : entry.endsAtMs();
+            var next = emitted < entry.lines().size() ? entry.lineAtMs(emitted) : entry.endsAtMs();
             if (!clock.pauseTowards(next)) {
                 throw detached();
             }
             SimulatedSession.requireReachable(host, address);
         }
-        emit(output, told, Long.MAX_VALUE);
+        emit(output, emitted, Long.MAX_VALUE);
         return host.locked(() -> {
             host.settle();
             return current();
@@ -52,8 +52,8 @@ final class JobWatch {
         return host.job(entry.id()).orElse(entry);
     }
 
-    private int emit(OutputListener output, int told, long nowMs) {
-        var next = told;
+    private int emit(OutputListener output, int emitted, long nowMs) {
+        var next = emitted;
         while (next < entry.lines().size() && entry.lineAtMs(next) <= nowMs) {
             output.line(entry.lines().get(next++));
         }

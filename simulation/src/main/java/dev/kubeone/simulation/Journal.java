@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 final class Journal {
     private final Path file;
 
-    Journal(Path folder) {
-        this.file = folder.resolve("journal");
+    Journal(Path directory) {
+        this.file = directory.resolve("journal");
     }
 
     /** Appends the missing lines of these attempts. Requires the host's lock. */

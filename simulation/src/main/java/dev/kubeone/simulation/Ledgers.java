@@ -60,20 +60,20 @@ final class Ledgers {
         }
     }
 
-    List<LedgerEntry> jobs(Path folder) {
-        return ledger(folder).jobs();
+    List<LedgerEntry> jobs(Path directory) {
+        return ledger(directory).jobs();
     }
 
     /** The host's current state according to its ledger. */
-    HostModel model(Path folder, Identity identity, long nowMs) {
-        var ledger = ledger(folder);
+    HostModel model(Path directory, Identity identity, long nowMs) {
+        var ledger = ledger(directory);
         if (ledger.model().isPresent() && nowMs >= ledger.lastEndMs()) {
             return ledger.model().get();
         }
         var model = HostModel.of(identity, ledger.jobs(), nowMs);
         if (nowMs >= ledger.lastEndMs()) {
             known.replace(
-                    folder,
+                    directory,
                     ledger,
                     new Ledger(
                             ledger.changedMs(),
@@ -85,36 +85,36 @@ final class Ledgers {
         return model;
     }
 
-    private Ledger ledger(Path folder) {
-        var changedMs = changedMs(folder);
-        var before = known.getOrDefault(folder, Ledger.NONE);
+    private Ledger ledger(Path directory) {
+        var changedMs = changedMs(directory);
+        var before = known.getOrDefault(directory, Ledger.NONE);
         if (before.changedMs() == changedMs) {
             return before;
         }
         var validFor = changedMs + STEP_MS < System.currentTimeMillis() ? changedMs : -1;
-        var entries = read(folder, before.entries());
+        var entries = read(directory, before.entries());
         var jobs = entries.values().stream().sorted(inOrder()).toList();
         var lastEndMs = jobs.isEmpty() ? 0 : jobs.get(jobs.size() - 1).endsAtMs();
         var model = before.model().filter(any -> jobs.equals(before.jobs()));
         var now = new Ledger(validFor, entries, jobs, lastEndMs, model);
-        known.put(folder, now);
+        known.put(directory, now);
         return now;
     }
 
-    private static long changedMs(Path folder) {
+    private static long changedMs(Path directory) {
         try {
-            return Files.getLastModifiedTime(folder).toMillis();
+            return Files.getLastModifiedTime(directory).toMillis();
         } catch (NoSuchFileException none) {
             return Ledger.NONE.changedMs();
         } catch (IOException e) {
-            throw new UncheckedIOException("read " + folder, e);
+            throw new UncheckedIOException("read " + directory, e);
         }
     }
 
-    private static Map<String, LedgerEntry> read(Path folder, Map<String, LedgerEntry> parsed) {
+    private static Map<String, LedgerEntry> read(Path directory, Map<String, LedgerEntry> parsed) {
         var entries = new HashMap<String, LedgerEntry>();
-        for (var name : StateDirectory.names(folder)) {
-            var file = folder.resolve(name);
+        for (var name : StateDirectory.names(directory)) {
+            var file = directory.resolve(name);
             StateDirectory.text(file)
                     .ifPresent(text -> entries.put(
                             text,

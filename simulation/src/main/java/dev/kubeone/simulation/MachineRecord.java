@@ -10,16 +10,16 @@ record MachineRecord(Map<String, MachinePool> pools) {
         pools = pools == null ? Map.of() : Map.copyOf(pools);
     }
 
-    static MachineRecord read(StateDirectory folder, String cluster) {
-        return StateDirectory.read(folder.cluster(cluster).resolve("machines.json"), MachineRecord.class)
+    static MachineRecord read(StateDirectory directory, String cluster) {
+        return StateDirectory.read(directory.cluster(cluster).resolve("machines.json"), MachineRecord.class)
                 .orElse(new MachineRecord(Map.of()));
     }
 
     /** @return the updated record */
-    static MachineRecord change(StateDirectory folder, String cluster, UnaryOperator<MachineRecord> change) {
-        var home = folder.cluster(cluster);
+    static MachineRecord change(StateDirectory directory, String cluster, UnaryOperator<MachineRecord> change) {
+        var home = directory.cluster(cluster);
         return new DirectoryLock(home).locked(() -> {
-            var before = read(folder, cluster);
+            var before = read(directory, cluster);
             var after = change.apply(before);
             if (!after.equals(before)) {
                 StateDirectory.write(home.resolve("machines.json"), after);

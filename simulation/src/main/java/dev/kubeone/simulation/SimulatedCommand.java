@@ -94,8 +94,8 @@ final class SimulatedCommand {
         scopes.stream()
                 .filter(scope -> world.cluster(scope).members().isEmpty())
                 .forEach(scope -> {
-                    ClusterRecord.change(world.folder(), scope, record -> ClusterRecord.EMPTY);
-                    DrainRecord.change(world.folder(), scope, record -> DrainRecord.EMPTY);
+                    ClusterRecord.change(world.directory(), scope, record -> ClusterRecord.EMPTY);
+                    DrainRecord.change(world.directory(), scope, record -> DrainRecord.EMPTY);
                 });
         return success("");
     }

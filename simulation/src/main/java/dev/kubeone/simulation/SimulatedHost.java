@@ -15,13 +15,13 @@ final class SimulatedHost {
     record Identity(String name, String address) {}
 
     private final StateDirectory root;
-    private final Path folder;
+    private final Path directory;
     private final String key;
     private final SimulatedClock clock;
 
     SimulatedHost(StateDirectory root, String key, SimulatedClock clock) {
         this.root = root;
-        this.folder = root.host(key);
+        this.directory = root.host(key);
         this.key = key;
         this.clock = clock;
     }
@@ -72,7 +72,7 @@ final class SimulatedHost {
     }
 
     <T> T locked(Supplier<T> work) {
-        return new DirectoryLock(folder).locked(work);
+        return new DirectoryLock(directory).locked(work);
     }
 
     Optional<LedgerEntry> job(String id) {
@@ -81,7 +81,7 @@ final class SimulatedHost {
 
     /** The last attempt of each job, in order of completion. */
     List<LedgerEntry> jobs() {
-        var jobs = root.ledgers().jobs(folder.resolve("jobs"));
+        var jobs = root.ledgers().jobs(directory.resolve("jobs"));
         var faults = faults();
         return faults.reboots().isEmpty()
                 ? jobs
@@ -94,14 +94,14 @@ final class SimulatedHost {
     /** Stores a new attempt. Requires the lock. */
     void write(LedgerEntry entry) {
         Ledgers.write(jobFile(entry.id()), entry);
-        new Journal(folder).catchUp(List.of(entry), clock.nowMs());
+        new Journal(directory).catchUp(List.of(entry), clock.nowMs());
     }
 
     /** Updates the ledger and journal to the current time. Requires the lock. */
     void settle() {
         var jobs = jobs();
         jobs.stream().filter(LedgerEntry::isCut).forEach(entry -> Ledgers.write(jobFile(entry.id()), entry));
-        new Journal(folder).catchUp(jobs, clock.nowMs());
+        new Journal(directory).catchUp(jobs, clock.nowMs());
     }
 
     /** The highest fencing number seen in a scope. */
@@ -117,15 +117,15 @@ final class SimulatedHost {
     /** Removes all jobs and fences. The journal is kept for tests. */
     void forgetJobs() {
         locked(() -> {
-            StateDirectory.empty(folder.resolve("jobs"));
-            StateDirectory.empty(folder.resolve("fences"));
+            StateDirectory.empty(directory.resolve("jobs"));
+            StateDirectory.empty(directory.resolve("fences"));
             return key;
         });
     }
 
     HostModel model() {
         return faults().reboots().isEmpty()
-                ? root.ledgers().model(folder.resolve("jobs"), identity(), clock.nowMs())
+                ? root.ledgers().model(directory.resolve("jobs"), identity(), clock.nowMs())
                 : HostModel.of(identity(), jobs(), clock.nowMs());
     }
 
@@ -145,14 +145,14 @@ final class SimulatedHost {
     }
 
     private Path identityFile() {
-        return folder.resolve("host.json");
+        return directory.resolve("host.json");
     }
 
     private Path jobFile(String id) {
-        return folder.resolve("jobs").resolve(StateDirectory.safe(id) + ".json");
+        return directory.resolve("jobs").resolve(StateDirectory.safe(id) + ".json");
     }
 
     private Path fenceFile(String scope) {
-        return folder.resolve("fences").resolve(StateDirectory.safe(scope) + ".json");
+        return directory.resolve("fences").resolve(StateDirectory.safe(scope) + ".json");
     }
 }

@@ -90,6 +90,6 @@ record SimulatedJobs(ClusterStore store) implements GateJobs {
     }
 
     private Path home() {
-        return store.world().folder().cluster(store.cluster().name());
+        return store.world().directory().cluster(store.cluster().name());
     }
 }

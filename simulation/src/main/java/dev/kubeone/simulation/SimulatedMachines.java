@@ -37,7 +37,7 @@ record SimulatedMachines(ClusterStore store) implements Machines {
 
     private MachineRecord change(UnaryOperator<MachineRecord> change) {
         return MachineRecord.change(
-                store.world().folder(), store.cluster().name(), record -> change.apply(record.at(this::now)));
+                store.world().directory(), store.cluster().name(), record -> change.apply(record.at(this::now)));
     }
 
     private MachinePool now(MachinePool pool) {

@@ -19,16 +19,16 @@ public final class SimulatedWorld {
     /** Without external changes, polling can be infrequent. */
     private static final Duration LONGEST_LOOK = Duration.ofSeconds(30);
 
-    private final StateDirectory folder;
+    private final StateDirectory directory;
     private final SimulatedClock clock;
     private final JobTimes usual;
 
     /**
-     * @param folder the state directory, created if necessary
+     * @param directory the state directory, created if necessary
      * @param speed how many times faster than real hosts the simulation runs
      */
-    public SimulatedWorld(Path folder, double speed) {
-        this(folder, new SimulatedClock(Clock.systemUTC(), speed));
+    public SimulatedWorld(Path directory, double speed) {
+        this(directory, new SimulatedClock(Clock.systemUTC(), speed));
     }
 
     /**
@@ -36,20 +36,20 @@ public final class SimulatedWorld {
      *
      * @param usual measured job durations
      */
-    public SimulatedWorld(Path folder, StepTime time, JobTimes usual) {
+    public SimulatedWorld(Path directory, StepTime time, JobTimes usual) {
         this(
-                folder,
+                directory,
                 new SimulatedClock(
                         new StepClock(time), 1, LONGEST_LOOK.toMillis(), left -> time.pause(Duration.ofMillis(left))),
                 usual);
     }
 
-    SimulatedWorld(Path folder, SimulatedClock clock) {
-        this(folder, clock, JobTimes.OF_MODELS);
+    SimulatedWorld(Path directory, SimulatedClock clock) {
+        this(directory, clock, JobTimes.OF_MODELS);
     }
 
-    private SimulatedWorld(Path folder, SimulatedClock clock, JobTimes usual) {
-        this.folder = new StateDirectory(folder);
+    private SimulatedWorld(Path directory, SimulatedClock clock, JobTimes usual) {
+        this.directory = new StateDirectory(directory);
         this.clock = clock;
         this.usual = usual;
     }
@@ -69,8 +69,8 @@ public final class SimulatedWorld {
         return new WorldChanges(this);
     }
 
-    StateDirectory folder() {
-        return folder;
+    StateDirectory directory() {
+        return directory;
     }
 
     SimulatedClock clock() {
@@ -78,7 +78,7 @@ public final class SimulatedWorld {
     }
 
     SimulatedHost host(String key) {
-        return new SimulatedHost(folder, key, clock);
+        return new SimulatedHost(directory, key, clock);
     }
 
     SimulatedHost host(HostAddress address) {
@@ -87,7 +87,7 @@ public final class SimulatedWorld {
 
     /** The cluster-wide faults. */
     Faults clusterFaults() {
-        return Faults.read(folder.faults("cluster"));
+        return Faults.read(directory.faults("cluster"));
     }
 
     ClusterModel cluster(String name) {

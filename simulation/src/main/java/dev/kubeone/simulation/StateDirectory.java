@@ -74,8 +74,8 @@ final class StateDirectory {
     }
 
     /** The sorted names in a directory; empty if it does not exist. */
-    static List<String> names(Path folder) {
-        try (Stream<Path> entries = Files.list(folder)) {
+    static List<String> names(Path directory) {
+        try (Stream<Path> entries = Files.list(directory)) {
             return entries.map(entry -> entry.getFileName().toString())
                     .filter(name -> !name.startsWith("."))
                     .sorted()
@@ -83,7 +83,7 @@ final class StateDirectory {
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (IOException e) {
-            throw new UncheckedIOException("list " + folder, e);
+            throw new UncheckedIOException("list " + directory, e);
         }
     }
 
@@ -121,12 +121,12 @@ final class StateDirectory {
     }
 
     /** Removes the files in a directory, if it exists. */
-    static void empty(Path folder) {
-        for (var name : names(folder)) {
+    static void empty(Path directory) {
+        for (var name : names(directory)) {
             try {
-                Files.deleteIfExists(folder.resolve(name));
+                Files.deleteIfExists(directory.resolve(name));
             } catch (IOException e) {
-                throw new UncheckedIOException("remove " + folder.resolve(name), e);
+                throw new UncheckedIOException("remove " + directory.resolve(name), e);
             }
         }
     }

@@ -59,7 +59,7 @@ public final class WorldChanges {
     }
 
     private void fault(HostAddress address, Map<String, Object> fault) {
-        var file = world.folder().faults(address.name());
+        var file = world.directory().faults(address.name());
         try {
             Files.createDirectories(file.getParent());
             Files.writeString(file, fault.isEmpty() ? "" : YAML.writeValueAsString(fault));

@@ -112,7 +112,7 @@ class AddedComponentTest {
     void itIsAppliedAndRepairedAfterDrift() {
         plan(RunKind.INSTALL).steps().forEach(this::run);
         assertThat(plan(RunKind.INSTALL).nothingToDo()).isTrue();
-        ClusterRecord.change(world.folder(), "demo", record -> {
+        ClusterRecord.change(world.directory(), "demo", record -> {
             var left = new TreeMap<>(record.objects());
             assertThat(left.remove("Deployment tracing/collector")).isNotNull();
             return record.withObjects(left, record.deployments(), record.podNetworkSinceMs());
@@ -136,7 +136,7 @@ class AddedComponentTest {
             assertThat(run(step, null).message()).isEqualTo("2 objects removed");
         });
         assertThat(plan(RunKind.RECONCILE, without).nothingToDo()).isTrue();
-        assertThat(ClusterRecord.read(world.folder(), "demo").objects())
+        assertThat(ClusterRecord.read(world.directory(), "demo").objects())
                 .doesNotContainKey("Deployment tracing/collector")
                 .isNotEmpty();
     }
@@ -245,7 +245,7 @@ class AddedComponentTest {
                     .containsEntry("metrics-server", "d-DeployMetricsServer")
                     .containsEntry("user-addons", "d-ApplyAddons");
         }
-        assertThat(ClusterRecord.read(world.folder(), "demo").objects()).containsKey("ConfigMap default/old");
+        assertThat(ClusterRecord.read(world.directory(), "demo").objects()).containsKey("ConfigMap default/old");
     }
 
     @Test

@@ -85,7 +85,7 @@ class ComponentChecksTest {
     @Test
     void anAddonThatIsNotReadyIsAWarning() throws IOException {
         ClusterRecord.change(
-                world.folder(),
+                world.directory(),
                 "demo",
                 record -> record.withApplied(ClusterStore.without(record.applied(), "user-addons")));
         var gate = step(plan(RunKind.APPLY), READINESS);
@@ -105,7 +105,7 @@ class ComponentChecksTest {
 
         assertThatThrownBy(() -> run(gate, new SkippedTime()))
                 .hasMessageContaining("canal does not enforce NetworkPolicies on w-1");
-        assertThat(ClusterRecord.read(world.folder(), "demo").probes()).isEmpty();
+        assertThat(ClusterRecord.read(world.directory(), "demo").probes()).isEmpty();
     }
 
     @Test
@@ -121,7 +121,7 @@ class ComponentChecksTest {
 
         var neverStarted = Map.of("kube-system/metrics-server", Long.MAX_VALUE, "shop/web", Long.MAX_VALUE);
         ClusterRecord.change(
-                world.folder(),
+                world.directory(),
                 "demo",
                 record -> record.withObjects(record.objects(), neverStarted, record.podNetworkSinceMs()));
 

@@ -119,7 +119,7 @@ class SafetyStepsTest {
 
     @Test
     void aPreviouslyCordonedNodeStaysCordoned() {
-        DrainRecord.change(world.folder(), "demo", record -> record.closing("w-1"));
+        DrainRecord.change(world.directory(), "demo", record -> record.closing("w-1"));
 
         assertThat(drain(PATIENT, "run-1").message()).endsWith("the node was already cordoned and remains cordoned");
         assertThat(uncordon().changed()).isFalse();

@@ -196,7 +196,7 @@ final class StepHarness {
     }
 
     private List<String> templates(KubeOneCluster manifest) {
-        return MachineRecord.read(world.folder(), manifest.name()).pools().values().stream()
+        return MachineRecord.read(world.directory(), manifest.name()).pools().values().stream()
                 .map(MachinePool::template)
                 .toList();
     }

@@ -19,25 +19,25 @@ public final class DevServer implements TestServer {
     private static final Set<Integer> PICKED = ConcurrentHashMap.newKeySet();
 
     private final Path program;
-    private final Path folder;
+    private final Path directory;
     private final int port;
     private final int uiPort;
     private final List<String> options;
     private Process process;
 
     /** Starts the server, and returns before it is ready. */
-    public DevServer(Path program, Path folder, List<String> options) {
+    public DevServer(Path program, Path directory, List<String> options) {
         this.options = options;
         this.program = program;
-        this.folder = folder;
+        this.directory = directory;
         this.port = freePort();
         this.uiPort = freePort();
         start();
     }
 
     /** @param options additional server options */
-    public static DevServer started(Path folder, List<String> options) {
-        return new DevServer(program(), folder, options);
+    public static DevServer started(Path directory, List<String> options) {
+        return new DevServer(program(), directory, options);
     }
 
     /**
@@ -74,11 +74,11 @@ public final class DevServer implements TestServer {
                 "--port",
                 String.valueOf(port),
                 "--db-filename",
-                folder.resolve("temporal.db").toString(),
+                directory.resolve("temporal.db").toString(),
                 "--log-level",
                 "error"));
         command.addAll(options);
-        process = Processes.start(folder.resolve("server.log"), Map.of(), command.toArray(String[]::new));
+        process = Processes.start(directory.resolve("server.log"), Map.of(), command.toArray(String[]::new));
     }
 
     @Override
@@ -86,7 +86,7 @@ public final class DevServer implements TestServer {
         if (!process.isAlive()) {
             try {
                 throw new AssertionError("the server ended with " + process.exitValue() + ": "
-                        + Files.readString(folder.resolve("server.log")));
+                        + Files.readString(directory.resolve("server.log")));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

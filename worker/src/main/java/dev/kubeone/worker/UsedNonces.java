@@ -15,19 +15,19 @@ import java.time.Instant;
 final class UsedNonces implements Nonces {
     private static final Duration KEPT = Duration.ofHours(1);
 
-    private final Path folder;
+    private final Path directory;
 
-    UsedNonces(Path folder) {
-        this.folder = folder;
+    UsedNonces(Path directory) {
+        this.directory = directory;
     }
 
     @Override
     public String firstUse(String nonce, String run) {
         // The nonce is untrusted input, so sanitize it to prevent path traversal.
-        var file = folder.resolve(nonce.replaceAll("[^A-Za-z0-9-]", "_"));
+        var file = directory.resolve(nonce.replaceAll("[^A-Za-z0-9-]", "_"));
         try {
             Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             forgetOld();
             try {
                 Files.writeString(file, run, StandardOpenOption.CREATE_NEW);
@@ -36,13 +36,13 @@ final class UsedNonces implements Nonces {
                 return Files.readString(file);
             }
         } catch (IOException cause) {
-            throw new UncheckedIOException("could not record the request nonce in " + folder, cause);
+            throw new UncheckedIOException("could not record the request nonce in " + directory, cause);
         }
     }
 
     private void forgetOld() throws IOException {
         var oldest = Instant.now().minus(KEPT);
-        try (var files = Files.newDirectoryStream(folder)) {
+        try (var files = Files.newDirectoryStream(directory)) {
             for (var file : files) {
                 if (Files.getLastModifiedTime(file).toInstant().isBefore(oldest)) {
                     Files.deleteIfExists(file);

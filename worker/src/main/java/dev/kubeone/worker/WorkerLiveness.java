@@ -18,31 +18,31 @@ import java.util.TreeMap;
 final class WorkerLiveness implements AutoCloseable {
     private static final String UNLOCKED = ".";
 
-    private final Path folder;
+    private final Path directory;
     private final String identity;
     private final FileChannel mine;
     private final Map<String, FileChannel> dead = new TreeMap<>();
 
-    private WorkerLiveness(Path folder, String identity) throws IOException {
-        this.folder = folder;
+    private WorkerLiveness(Path directory, String identity) throws IOException {
+        this.directory = directory;
         this.identity = identity;
         // Rename the file only after locking it. Otherwise, another worker could consider this one dead.
-        var unlocked = folder.resolve(UNLOCKED + identity);
+        var unlocked = directory.resolve(UNLOCKED + identity);
         this.mine = FileChannel.open(unlocked, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         mine.lock();
-        Files.move(unlocked, folder.resolve(identity));
+        Files.move(unlocked, directory.resolve(identity));
     }
 
     /** @throws UncheckedIOException if the directory is not writable */
-    static WorkerLiveness in(Path folder) {
+    static WorkerLiveness in(Path directory) {
         // Process IDs are reused, in containers on every start.
         var process = ManagementFactory.getRuntimeMXBean().getName().replace('/', '_');
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             return new WorkerLiveness(
-                    folder, process + "-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX));
+                    directory, process + "-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX));
         } catch (IOException cause) {
-            throw new UncheckedIOException("could not register this worker in " + folder, cause);
+            throw new UncheckedIOException("could not register this worker in " + directory, cause);
         }
     }
 
@@ -56,7 +56,7 @@ final class WorkerLiveness implements AutoCloseable {
      * worker.
      */
     Set<String> dead() throws IOException {
-        try (var files = Files.newDirectoryStream(folder, file -> !dead.containsKey(name(file)))) {
+        try (var files = Files.newDirectoryStream(directory, file -> !dead.containsKey(name(file)))) {
             for (var file : files) {
                 if (!name(file).equals(identity) && !name(file).startsWith(UNLOCKED)) {
                     examine(file);
@@ -81,7 +81,7 @@ final class WorkerLiveness implements AutoCloseable {
 
     /** Removes a dead worker's record after its activities have been released. */
     void forget(String worker) throws IOException {
-        Files.deleteIfExists(folder.resolve(worker));
+        Files.deleteIfExists(directory.resolve(worker));
         var lock = dead.remove(worker);
         if (lock != null) {
             lock.close();

@@ -202,7 +202,8 @@ class ArchitectureTest {
         var planning = resideInAnyPackage(
                         "..steps.plan",
                         "..steps.operation..",
-                        "..steps.sequence", "..steps.planner",
+                        "..steps.sequence",
+                        "..steps.planner",
                         "..steps.index",
                         "..steps.feature",
                         "..steps.check",

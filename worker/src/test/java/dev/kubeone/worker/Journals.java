@@ -74,8 +74,12 @@ final class Journals {
         return jobs().stream().filter(Job::inItsMiddle).map(Job::name).toList();
     }
 
-    /** Asserts the number of jobs, and that each started once and succeeded once. */
     void assertEachJobRanOnce(int jobs) {
+        assertThat(assertEachJobRanOnce()).hasSize(jobs);
+    }
+
+    /** Asserts that each job started once and succeeded once, and returns them. */
+    List<String> assertEachJobRanOnce() {
         var started = new ArrayList<String>();
         var ended = new ArrayList<String>();
         lines().forEach((host, lines) -> {
@@ -85,8 +89,9 @@ final class Journals {
                 assertThat(line).as(host).matches("start \\S+ 1 -|end \\S+ 1 0");
             }
         });
-        assertThat(started).doesNotHaveDuplicates().hasSize(jobs);
+        assertThat(started).doesNotHaveDuplicates();
         assertThat(ended).doesNotHaveDuplicates().containsExactlyInAnyOrderElementsOf(started);
+        return started;
     }
 
     private static List<Path> list(Path folder) {

@@ -17,12 +17,6 @@ import org.junit.jupiter.api.parallel.Execution;
 @Tag(Tier.NIGHTLY)
 class UpgradeOverTwoReleasesIT {
     /**
-     * The additional jobs of an upgrade across two releases. Each release is looked up on each host. For the
-     * intermediate release, each control plane node runs three download jobs and kubeadm.
-     */
-    private static final int THROUGH_ANOTHER = 6 * 2 + 3 * 4;
-
-    /**
      * The worker is killed when the first control plane node reaches each of the two releases, and again right after.
      */
     @Test
@@ -44,7 +38,16 @@ class UpgradeOverTwoReleasesIT {
             var status = site.result(run, 300);
             assertThat(status.state()).as(String.valueOf(status.failure())).isEqualTo(RunState.DONE);
             assertThat(applied).isEqualTo(2);
-            site.journals().assertEachJobRanOnce(UpgradeSteps.INSTALLED + THROUGH_ANOTHER + UpgradeSteps.UPGRADED);
+            site.journals().assertEachJobRanOnce();
+            var jobs = site.journals().jobs().stream().map(Journals.Job::name).toList();
+            assertThat(jobs)
+                    .filteredOn("KubeadmUpgradeApply"::equals)
+                    .as("one for each release")
+                    .hasSize(2);
+            assertThat(jobs)
+                    .filteredOn("UpgradeKubelet"::equals)
+                    .as("kubelets skip a release")
+                    .hasSameSizeAs(wanted.hosts());
             site.keepHistory(run, "upgrade-over-two-releases");
             assertThat(site.result(site.startUpgrade(wanted), 60).state()).isEqualTo(RunState.NOTHING_TO_DO);
         }

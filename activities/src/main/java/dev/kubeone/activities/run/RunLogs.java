@@ -30,16 +30,16 @@ public final class RunLogs {
     /** Keeps a response below the size of a Temporal payload, even if it does not compress. */
     private static final int ALL_TAILS = 1_200_000;
 
-    private final Path folder;
+    private final Path directory;
     private final long maxBytes;
 
-    public RunLogs(Path folder) {
-        this(folder, MAX_BYTES);
+    public RunLogs(Path directory) {
+        this(directory, MAX_BYTES);
     }
 
     /** @param maxBytes the size at which a step's log is rotated */
-    RunLogs(Path folder, long maxBytes) {
-        this.folder = folder;
+    RunLogs(Path directory, long maxBytes) {
+        this.directory = directory;
         this.maxBytes = maxBytes;
     }
 
@@ -49,7 +49,7 @@ public final class RunLogs {
     }
 
     Log open(String clusterName, String runId, String step) {
-        var cluster = folder.resolve(safe(clusterName));
+        var cluster = directory.resolve(safe(clusterName));
         var run = cluster.resolve(safe(runId));
         try {
             if (!Files.isDirectory(run)) {
@@ -68,7 +68,7 @@ public final class RunLogs {
      * @return the paths start with {@code steps/}
      */
     public SupportFiles tails(String cluster, String runId) {
-        var run = folder.resolve(safe(cluster)).resolve(safe(runId));
+        var run = directory.resolve(safe(cluster)).resolve(safe(runId));
         if (!runId.matches("\\w+") || !Files.isDirectory(run)) {
             return SupportFiles.lacking("steps/", "the worker that responded has no logs of run " + runId);
         }

@@ -92,12 +92,12 @@ final class ComponentDirectory {
     }
 
     private static Component read(String name) {
-        var folder = ROOT + name + "/";
+        var directory = ROOT + name + "/";
         try {
-            var description = YAML.readValue(text(folder + "component.yaml"), Description.class);
+            var description = YAML.readValue(text(directory + "component.yaml"), Description.class);
             require(
                     name.equals(description.name()),
-                    folder + "component.yaml has a name that does not match its directory");
+                    directory + "component.yaml has a name that does not match its directory");
             return new Component(
                     name,
                     description.kubeone(),
@@ -111,16 +111,17 @@ final class ComponentDirectory {
                     description.namespace(),
                     description.ready(),
                     description.images(),
-                    manifests(folder, description.manifests()),
+                    manifests(directory, description.manifests()),
                     Objects.requireNonNull(description.upstream(), "the field upstream is missing"));
         } catch (IOException | NullPointerException e) {
-            throw new IllegalStateException(folder + "component.yaml cannot be read or is missing required fields", e);
+            throw new IllegalStateException(
+                    directory + "component.yaml cannot be read or is missing required fields", e);
         }
     }
 
-    private static Map<String, String> manifests(String folder, List<String> names) {
+    private static Map<String, String> manifests(String directory, List<String> names) {
         var texts = new TreeMap<String, String>();
-        names.forEach(name -> texts.put(name, text(folder + name)));
+        names.forEach(name -> texts.put(name, text(directory + name)));
         return texts;
     }
 

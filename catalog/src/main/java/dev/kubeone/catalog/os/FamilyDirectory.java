@@ -14,7 +14,7 @@ import java.util.function.Function;
  * prepended to the step's generic script, and {@code functions.sh} to every script of the family.
  */
 public final class FamilyDirectory {
-    private static final String FOLDERS = "/catalog/os/";
+    private static final String DIRECTORIES = "/catalog/os/";
     private static final String DATA = "family.yaml";
     private static final List<String> HEADER = List.of("# Purpose:", "# Inputs:", "# Effect:");
 
@@ -104,12 +104,12 @@ public final class FamilyDirectory {
     }
 
     static Optional<String> resource(String path) {
-        try (var resource = FamilyDirectory.class.getResourceAsStream(FOLDERS + path)) {
+        try (var resource = FamilyDirectory.class.getResourceAsStream(DIRECTORIES + path)) {
             return resource == null
                     ? Optional.empty()
                     : Optional.of(new String(resource.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new UncheckedIOException(FOLDERS + path, e);
+            throw new UncheckedIOException(DIRECTORIES + path, e);
         }
     }
 }

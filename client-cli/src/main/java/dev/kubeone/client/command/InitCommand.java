@@ -74,17 +74,18 @@ final class InitCommand implements Callable<Integer> {
             defaultValue = ".",
             paramLabel = "DIR",
             description = "Output directory. Default: the current directory.")
-    private String folder;
+    private String pathOption;
 
     @Override
     public Integer call() {
         var kubeOne = root.dialect() == Dialect.KUBEONE;
         var prompts = interactive || (!kubeOne && root.console().inputIsTerminal());
-        if (path.isPresent() && !folder.equals(".")) {
+        if (path.isPresent() && !pathOption.equals(".")) {
             throw new ParameterException(spec.commandLine(), "specify the directory with either --path or DIR");
         }
         var name = provider.map(given -> given.replace("vmware-cloud-director", "vmwareCloudDirector"));
-        var directory = root.console().directory().resolve(path.orElse(folder)).normalize();
+        var directory =
+                root.console().directory().resolve(path.orElse(pathOption)).normalize();
         var options = prompts ? prompted(name) : fromFlags(name, kubeOne);
         var problems = Scaffold.problems(options);
         if (!problems.isEmpty()) {
@@ -160,8 +161,8 @@ final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> next(InitOptions options, Path folder) {
-        var place = "  cd " + folder;
+    private static List<String> next(InitOptions options, Path directory) {
+        var place = "  cd " + directory;
         return options.terraform()
                 ? List.of(
                         "",

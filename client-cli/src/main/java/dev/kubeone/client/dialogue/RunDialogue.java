@@ -200,7 +200,7 @@ public final class RunDialogue {
             }
             screen.say(screen.ink().bad(refused.failure().why()));
         }
-        return follow.passing(next -> !answered(next) && !isObserving(next));
+        return follow.untilInSameBlock(next -> !answered(next) && !isObserving(next));
     }
 
     // After approval, the run observes the hosts again and proceeds only if the plan is unchanged.

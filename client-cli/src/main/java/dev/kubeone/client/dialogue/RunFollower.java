@@ -61,7 +61,7 @@ public final class RunFollower {
     /**
      * Like {@link #until}, but the next update replaces the progress display unless {@link #endBlock} is called first.
      */
-    RunSnapshot passing(Predicate<RunStatus> enough) {
+    RunSnapshot untilInSameBlock(Predicate<RunStatus> enough) {
         return watch.until(enough);
     }
 

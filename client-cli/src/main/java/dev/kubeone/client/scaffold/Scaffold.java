@@ -55,24 +55,25 @@ public final class Scaffold {
      *
      * @throws OperatorException if a file exists or cannot be written
      */
-    public static void write(Path folder, Map<String, String> files) {
+    public static void write(Path directory, Map<String, String> files) {
         var there = files.keySet().stream()
-                .filter(name -> !name.equals(ADDONS) && Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS))
+                .filter(name ->
+                        !name.equals(ADDONS) && Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS))
                 .toList();
         if (!there.isEmpty()) {
             throw failure(
-                    folder,
+                    directory,
                     "the directory already contains " + String.join(", ", there),
                     "choose another directory",
                     null);
         }
         try {
             for (var file : files.entrySet()) {
-                write(folder.resolve(file.getKey()), file.getValue());
+                write(directory.resolve(file.getKey()), file.getValue());
             }
         } catch (IOException e) {
             throw failure(
-                    folder, e.getClass().getSimpleName() + ": " + e.getMessage(), "make the directory writable", e);
+                    directory, e.getClass().getSimpleName() + ": " + e.getMessage(), "make the directory writable", e);
         }
     }
 
@@ -83,8 +84,8 @@ public final class Scaffold {
         }
     }
 
-    private static OperatorException failure(Path folder, String why, String next, @Nullable Exception cause) {
+    private static OperatorException failure(Path directory, String why, String next, @Nullable Exception cause) {
         return new OperatorException(
-                new Failure(FailureKind.USAGE, "write a new cluster's files", folder.toString(), why, next), cause);
+                new Failure(FailureKind.USAGE, "write a new cluster's files", directory.toString(), why, next), cause);
     }
 }

@@ -44,9 +44,9 @@ final class TerraformExample {
     }
 
     private static Map<String, String> read(Path main) throws IOException {
-        var folder = Objects.requireNonNull(main.getParent(), "main.tf has no parent directory");
+        var directory = Objects.requireNonNull(main.getParent(), "main.tf has no parent directory");
         var files = new TreeMap<String, String>();
-        try (var names = Files.list(folder)) {
+        try (var names = Files.list(directory)) {
             for (var file : names.toList()) {
                 files.put(file.getFileName().toString(), Files.readString(file));
             }

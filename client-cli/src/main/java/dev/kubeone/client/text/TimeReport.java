@@ -45,12 +45,6 @@ public final class TimeReport {
         return lines(status, plan.stages());
     }
 
-    /** Time from the first step's start to the last one's end, minus the critical paths of all stages, in milliseconds. */
-    static long overheadMs(RunStatus status, List<Stage> stages) {
-        var parts = parts(status, stages);
-        return parts.isEmpty() ? 0 : Math.max(0, wallMs(parts) - criticalMs(parts));
-    }
-
     // Gaps between stages count as overhead.
     private static long wallMs(List<Part> parts) {
         var all = parts.stream().flatMap(part -> part.steps().stream()).toList();

@@ -32,11 +32,11 @@ public final class WarmUp {
                   registry.example.org: {auth: {username: demo, password: demo}}
             """;
 
-    private final Path folder;
+    private final Path directory;
     private final String address;
 
-    private WarmUp(Path folder, String address) {
-        this.folder = folder;
+    private WarmUp(Path directory, String address) {
+        this.directory = directory;
         this.address = address;
     }
 
@@ -49,16 +49,16 @@ public final class WarmUp {
     /** @throws IllegalStateException with the error output of a command that failed */
     static void all() throws IOException {
         Logging.quiet();
-        var folder = Files.createTempDirectory("kubeone-warm-up");
-        try (var server = new WarmUpServer(WorkerKey.in(folder).publicKeyset())) {
-            var commands = new WarmUp(folder, server.address());
+        var directory = Files.createTempDirectory("kubeone-warm-up");
+        try (var server = new WarmUpServer(WorkerKey.in(directory).publicKeyset())) {
+            var commands = new WarmUp(directory, server.address());
             commands.run("--help");
-            Files.writeString(folder.resolve(MANIFEST), commands.run("config", "print") + SECRET);
+            Files.writeString(directory.resolve(MANIFEST), commands.run("config", "print") + SECRET);
             commands.run("validate", "-m", MANIFEST);
             commands.run("status", WarmUpServer.CLUSTER);
             commands.run("plan", "-m", MANIFEST);
         } finally {
-            remove(folder);
+            remove(directory);
         }
     }
 
@@ -71,8 +71,14 @@ public final class WarmUp {
                 new BufferedReader(Reader.nullReader()),
                 false,
                 false,
-                Map.of("TEMPORAL_ADDRESS", address, "XDG_STATE_HOME", folder.toString(), "HOME", folder.toString()),
-                folder,
+                Map.of(
+                        "TEMPORAL_ADDRESS",
+                        address,
+                        "XDG_STATE_HOME",
+                        directory.toString(),
+                        "HOME",
+                        directory.toString()),
+                directory,
                 Clock.systemUTC());
         var code = Program.run(command, console, new ServerDiscovery(console));
         if (code != 0) {
@@ -82,8 +88,8 @@ public final class WarmUp {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    private static void remove(Path folder) throws IOException {
-        try (var all = Files.walk(folder)) {
+    private static void remove(Path directory) throws IOException {
+        try (var all = Files.walk(directory)) {
             for (var path : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);
             }

@@ -230,6 +230,10 @@ final class KubeOneOfflineTest extends KubeOneCase {
             assertThat(out()).contains("name: from-terraform", "192.0.2.77");
         }
         assertThat(kubeone("-t tf.json config machinedeployments")).isZero();
+        assertThat(out()).as("the output has no workers").doesNotContain("kind: MachineDeployment");
+        write("tf.json", "{");
+        assertThat(kubeone("-t tf.json config machinedeployments")).isEqualTo(2);
+        assertThat(err()).contains("tf.json");
     }
 
     @Test
@@ -286,6 +290,7 @@ final class KubeOneOfflineTest extends KubeOneCase {
         for (var dialect : Dialect.values()) {
             refused(dialect, "migrate to-containerd", "with the KubeOne release");
             assertThat(run(dialect, "migrate to-ccm-csi -y --complete")).isZero();
+            assertThat(out() + err()).contains("Nothing to migrate");
         }
     }
 

@@ -38,7 +38,7 @@ final class RunFollowerTest {
     @Test
     void aTransientBlockIsReplacedByTheNext() {
         var follow = follow(Samples.running(), Samples.done());
-        follow.passing(status -> status.state() == RunState.RUNNING);
+        follow.untilInSameBlock(status -> status.state() == RunState.RUNNING);
         var before = text();
 
         follow.until(status -> false);
@@ -50,7 +50,7 @@ final class RunFollowerTest {
     void anEndedBlockIsNotReplaced() {
         var follow = follow(Samples.running(), Samples.running(), Samples.done());
         follow.until(status -> status.state() == RunState.RUNNING);
-        follow.passing(status -> status.state() == RunState.RUNNING);
+        follow.untilInSameBlock(status -> status.state() == RunState.RUNNING);
         follow.endBlock();
 
         follow.until(status -> false);

@@ -104,8 +104,8 @@ final class TextsTest {
     @Test
     void overheadIsWallTimeMinusTheLongestLaneOfEachStage() {
         // 69 s from the first start to the last end; 19.5 s on the slower host, then 47 s on the control plane.
-        assertThat(TimeReport.overheadMs(Samples.done(), Samples.plan().stages()))
-                .isEqualTo(2_500);
+        assertThat(TimeReport.lines(Samples.done(), Samples.plan().stages()))
+                .anyMatch(line -> line.contains("overhead") && line.contains("2.5 s"));
     }
 
     @Test

@@ -37,17 +37,17 @@ public final class UserDirectory {
      *
      * @throws OperatorException of kind USAGE if the directory cannot be created
      */
-    public static Path made(Path folder) {
+    public static Path made(Path directory) {
         try {
-            Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(MINE));
+            Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(MINE));
             // An existing directory may have broader permissions.
-            return Files.setPosixFilePermissions(folder, MINE);
+            return Files.setPosixFilePermissions(directory, MINE);
         } catch (IOException cause) {
             throw new OperatorException(
                     new Failure(
                             FailureKind.USAGE,
                             "create the directory",
-                            folder.toString(),
+                            directory.toString(),
                             FileFault.why(cause),
                             "fix the directory's ownership, or set XDG_STATE_HOME and XDG_CACHE_HOME to another location"),
                     cause);

@@ -37,12 +37,12 @@ record LocalDirectories(Path state, Path cache) {
         return state.resolve("local.lock");
     }
 
-    Path program() {
+    Path temporalBinary() {
         return cache.resolve("bin").resolve("temporal");
     }
 
     /** A marker file whose modification time records when retention was last enforced. */
-    Path tended() {
+    Path retentionMarker() {
         return state.resolve("tended");
     }
 
@@ -52,7 +52,7 @@ record LocalDirectories(Path state, Path cache) {
     }
 
     /** Creates the directories with owner-only access, because histories identify hosts and users. */
-    void make() {
+    void create() {
         UserDirectory.made(state);
         UserDirectory.made(state.resolve("logs"));
         UserDirectory.made(cache.resolve("bin"));

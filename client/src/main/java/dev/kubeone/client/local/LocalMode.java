@@ -17,15 +17,15 @@ import java.util.List;
 /** Manages a per-user Temporal server and worker, which outlive the client and are reused by later commands. */
 public final class LocalMode {
     private final ConsoleContext console;
-    private final LocalDirectories folders;
+    private final LocalDirectories directories;
     private final LocalServer server;
     private final LocalWorker worker;
 
-    private LocalMode(ConsoleContext console, LocalDirectories folders) {
+    private LocalMode(ConsoleContext console, LocalDirectories directories) {
         this.console = console;
-        this.folders = folders;
-        this.server = new LocalServer(console, folders);
-        this.worker = new LocalWorker(console, folders);
+        this.directories = directories;
+        this.server = new LocalServer(console, directories);
+        this.worker = new LocalWorker(console, directories);
     }
 
     public static LocalMode of(ConsoleContext console) {
@@ -34,18 +34,18 @@ public final class LocalMode {
 
     /** Connects to the local server, starting the server and worker if necessary. */
     public Server open(Purpose purpose) {
-        folders.make();
-        return LocalLock.with(folders.lock(), () -> {
+        directories.create();
+        return LocalLock.with(directories.lock(), () -> {
             allowThisUser();
             var connection = server.open(purpose);
             worker.ensure(connection, purpose);
-            tend(connection);
+            enforceRetention(connection);
             return connection.inLocalMode(beforePrinting -> restartDeadWorker(connection, beforePrinting));
         });
     }
 
     private void restartDeadWorker(Server connection, Runnable beforePrinting) {
-        LocalLock.with(folders.lock(), () -> {
+        LocalLock.with(directories.lock(), () -> {
             // Without a server, the worker was stopped on purpose.
             if (server.running().isPresent()) {
                 worker.restartIfDead(connection, beforePrinting);
@@ -56,21 +56,21 @@ public final class LocalMode {
 
     // Append to the file, because the user may have added other signers.
     private void allowThisUser() {
-        var line = PersonalKey.of(console, folders.state()).publicLine();
+        var line = PersonalKey.of(console, directories.state()).publicLine();
         try {
-            var file = folders.allowedSigners();
+            var file = directories.allowedSigners();
             if (!Files.exists(file) || !Files.readString(file).contains(line)) {
                 Files.writeString(
                         file, console.who() + " " + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             }
         } catch (IOException cause) {
-            throw new UncheckedIOException("could not write " + folders.allowedSigners(), cause);
+            throw new UncheckedIOException("could not write " + directories.allowedSigners(), cause);
         }
     }
 
     /** Enforces the retention policy at most once a day. */
-    private void tend(Server connection) {
-        var mark = folders.tended();
+    private void enforceRetention(Server connection) {
+        var mark = directories.retentionMarker();
         var now = console.clock().instant();
         try {
             if (!connection.complete()
@@ -92,8 +92,8 @@ public final class LocalMode {
 
     /** Stops the worker, then the server. Steps running on hosts continue, and the next worker reattaches to them. */
     public void stop() {
-        folders.make();
-        LocalLock.with(folders.lock(), () -> {
+        directories.create();
+        LocalLock.with(directories.lock(), () -> {
             worker.stop();
             server.stop();
             return null;
@@ -103,7 +103,7 @@ public final class LocalMode {
     /** Reports which processes are running, without starting any. */
     public LocalStatus status() {
         return new LocalStatus(
-                folders.state().toString(),
+                directories.state().toString(),
                 server.running().map(LocalStatus.Part::of).orElse(LocalStatus.Part.NONE),
                 part(HostKind.REAL),
                 part(HostKind.SIMULATED));
@@ -125,6 +125,6 @@ public final class LocalMode {
     }
 
     private Path file(String name) {
-        return folders.log(name.equals(LocalWorker.NAME) ? LocalWorker.name(HostKind.of(console)) : name);
+        return directories.log(name.equals(LocalWorker.NAME) ? LocalWorker.name(HostKind.of(console)) : name);
     }
 }

@@ -37,15 +37,15 @@ final class LocalServer {
     private static final Duration STEP = Duration.ofMillis(150);
 
     private final ConsoleContext console;
-    private final LocalDirectories folders;
+    private final LocalDirectories directories;
 
-    LocalServer(ConsoleContext console, LocalDirectories folders) {
+    LocalServer(ConsoleContext console, LocalDirectories directories) {
         this.console = console;
-        this.folders = folders;
+        this.directories = directories;
     }
 
     Optional<ProcessRecord> running() {
-        return ProcessRecord.read(folders.record(NAME));
+        return ProcessRecord.read(directories.record(NAME));
     }
 
     /** Connects to the server, starting it if necessary. */
@@ -85,14 +85,14 @@ final class LocalServer {
     }
 
     private ProcessRecord start() {
-        var program = new TemporalProgram(console, folders).get();
-        var before = ProcessRecord.any(folders.record(NAME));
+        var program = new TemporalProgram(console, directories).get();
+        var before = ProcessRecord.any(directories.record(NAME));
         var wanted = before.map(ProcessRecord::port).orElse(USUAL_PORT);
         var port = Ports.free(wanted);
         var uiPort = Ports.freeExcept(
                 before.map(ProcessRecord::uiPort).filter(known -> known > 0).orElse(USUAL_UI_PORT), port);
         var record = program.map(path -> startReal(path, wanted, port, uiPort)).orElseGet(() -> startTest(port));
-        record.write(folders.record(NAME));
+        record.write(directories.record(NAME));
         if (!BackgroundProcess.detaches()) {
             console.err()
                     .println(
@@ -102,14 +102,14 @@ final class LocalServer {
     }
 
     private ProcessRecord startReal(Path program, int wanted, int port, int uiPort) {
-        LocalDatabase.require(folders.database());
+        LocalDatabase.require(directories.database());
         console.err().println("Starting a local Temporal server on 127.0.0.1:" + port + besideAnother(wanted, port));
         var command = new ArrayList<>(List.of(
                 program.toString(),
                 "server",
                 "start-dev",
                 "--db-filename",
-                folders.database().toString(),
+                directories.database().toString(),
                 "--ip",
                 "127.0.0.1",
                 "--port",
@@ -122,7 +122,7 @@ final class LocalServer {
             command.add("--search-attribute");
             command.add(key.getName() + "=" + type(key.getValueType()));
         });
-        var process = BackgroundProcess.start(command, Map.of(), Set.of(), folders.log(NAME));
+        var process = BackgroundProcess.start(command, Map.of(), Set.of(), directories.log(NAME));
         return ProcessRecord.of(process, REAL, port, uiPort);
     }
 
@@ -132,7 +132,7 @@ final class LocalServer {
                 ? ""
                 : " because port " + wanted
                         + " is in use. Runs started by another user or with a state directory other than "
-                        + folders.state() + " are not visible on this server";
+                        + directories.state() + " are not visible on this server";
     }
 
     private ProcessRecord startTest(int port) {
@@ -146,13 +146,13 @@ final class LocalServer {
                         "the Temporal CLI was not found and could not be downloaded, and the worker binary was not found",
                         INSTALL));
         var command = List.of(launcher.toString(), "--test-server", Integer.toString(port));
-        var process = BackgroundProcess.start(command, Map.of(), Set.of(), folders.log(NAME));
+        var process = BackgroundProcess.start(command, Map.of(), Set.of(), directories.log(NAME));
         return ProcessRecord.of(process, TEST, port, 0);
     }
 
     private Server answering(ProcessRecord record) {
         var deadline = System.nanoTime() + START.toNanos();
-        var key = PersonalKey.of(console, folders.state());
+        var key = PersonalKey.of(console, directories.state());
         while (true) {
             try {
                 var ui = record.uiPort() == 0 ? "" : "http://127.0.0.1:" + record.uiPort();
@@ -168,12 +168,12 @@ final class LocalServer {
     }
 
     private ServerProfile local(ProcessRecord record) {
-        return ServerProfile.plain("127.0.0.1:" + record.port()).with(StoredPayloads.in(folders.payloads()));
+        return ServerProfile.plain("127.0.0.1:" + record.port()).with(StoredPayloads.in(directories.payloads()));
     }
 
     private OperatorException silent(ProcessRecord record, OperatorException cause) {
         var state = record.alive() ? "the server is running but does not respond" : "the server exited";
-        var last = LogTail.last(folders.log(NAME), 1);
+        var last = LogTail.last(directories.log(NAME), 1);
         return new OperatorException(
                 new Failure(
                         FailureKind.HOST_UNREACHABLE,

@@ -33,16 +33,16 @@ final class LocalWorker {
     private static final int MOST_RESTARTS = 3;
 
     private final ConsoleContext console;
-    private final LocalDirectories folders;
+    private final LocalDirectories directories;
     private int restarts;
 
-    LocalWorker(ConsoleContext console, LocalDirectories folders) {
+    LocalWorker(ConsoleContext console, LocalDirectories directories) {
         this.console = console;
-        this.folders = folders;
+        this.directories = directories;
     }
 
     Optional<ProcessRecord> running(HostKind kind) {
-        return ProcessRecord.read(folders.record(name(kind)));
+        return ProcessRecord.read(directories.record(name(kind)));
     }
 
     void stop() {
@@ -133,13 +133,13 @@ final class LocalWorker {
                         "KUBEONE_HOSTS",
                         kind.word(),
                         "KUBEONE_PAYLOADS",
-                        "file:" + folders.payloads().toAbsolutePath(),
+                        "file:" + directories.payloads().toAbsolutePath(),
                         "KUBEONE_ALLOWED_SIGNERS",
-                        folders.allowedSigners().toString()),
+                        directories.allowedSigners().toString()),
                 NOT_INHERITED,
-                folders.log(name(kind)));
+                directories.log(name(kind)));
         var record = ProcessRecord.ofWorker(process, kind.word(), WorkerBuild.installed(launcher.get()));
-        record.write(folders.record(name(kind)));
+        record.write(directories.record(name(kind)));
         awaitPolling(server, record, kind);
     }
 
@@ -152,7 +152,7 @@ final class LocalWorker {
         var deadline = System.nanoTime() + START.toNanos();
         while (server.complete() && !polled(server)) {
             if (!record.alive() || System.nanoTime() > deadline) {
-                var last = LogTail.last(folders.log(name(kind)), 1);
+                var last = LogTail.last(directories.log(name(kind)), 1);
                 throw new OperatorException(
                         FailureKind.RUNTIME,
                         "start the local worker",

@@ -27,17 +27,17 @@ final class TemporalBuild {
                 .println("Building the Temporal server with Go (first use only, about 3 minutes on 2 cores): " + PACKAGE
                         + " " + TemporalVersion.of(TemporalVersion.PROGRAM));
         try {
-            var folder = Files.createTempDirectory(program.getParent(), "build");
-            Files.writeString(folder.resolve("go.mod"), TemporalVersion.goMod());
-            var process = process(folder).start();
+            var directory = Files.createTempDirectory(program.getParent(), "build");
+            Files.writeString(directory.resolve("go.mod"), TemporalVersion.goMod());
+            var process = process(directory).start();
             relay(process);
             if (process.waitFor() != 0) {
                 console.err().println("Could not build the Temporal server: go build failed.");
                 return Optional.empty();
             }
-            TemporalDownload.install(Files.readAllBytes(folder.resolve("temporal")), program);
+            TemporalDownload.install(Files.readAllBytes(directory.resolve("temporal")), program);
             for (var file : List.of("temporal", "go.mod", "go.sum", ".")) {
-                Files.delete(folder.resolve(file).normalize());
+                Files.delete(directory.resolve(file).normalize());
             }
             return Optional.of(program);
         } catch (IOException cause) {
@@ -50,9 +50,9 @@ final class TemporalBuild {
     }
 
     // Go fetches module checksums from its checksum database and records them in the build directory.
-    private ProcessBuilder process(Path folder) {
+    private ProcessBuilder process(Path directory) {
         var builder = new ProcessBuilder(go.toString(), "build", "-mod=mod", "-v", "-o", "temporal", PACKAGE)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true);
         builder.environment().put("CGO_ENABLED", "0");
         return builder;

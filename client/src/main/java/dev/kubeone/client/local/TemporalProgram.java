@@ -10,11 +10,11 @@ import java.util.Optional;
 /** Locates the {@code temporal} binary, downloading or building it on first use. */
 final class TemporalProgram {
     private final ConsoleContext console;
-    private final LocalDirectories folders;
+    private final LocalDirectories directories;
 
-    TemporalProgram(ConsoleContext console, LocalDirectories folders) {
+    TemporalProgram(ConsoleContext console, LocalDirectories directories) {
         this.console = console;
-        this.folders = folders;
+        this.directories = directories;
     }
 
     /** Returns the binary, or prints the reason and returns empty if it cannot be obtained. */
@@ -26,7 +26,7 @@ final class TemporalProgram {
     }
 
     private Optional<Path> cached() {
-        return Optional.of(folders.program()).filter(Files::isExecutable);
+        return Optional.of(directories.temporalBinary()).filter(Files::isExecutable);
     }
 
     /** Returns whether the binary contains the required server version. An older client may have cached another. */
@@ -53,8 +53,9 @@ final class TemporalProgram {
             err.println("Skipping the Temporal server download because KUBEONE_OFFLINE is set.");
             return Optional.empty();
         }
-        return new TemporalDownload(console, folders.program())
+        return new TemporalDownload(console, directories.temporalBinary())
                 .fetch()
-                .or(() -> onPath("go").flatMap(go -> new TemporalBuild(console, folders.program(), go).build()));
+                .or(() -> onPath("go")
+                        .flatMap(go -> new TemporalBuild(console, directories.temporalBinary(), go).build()));
     }
 }

@@ -54,11 +54,11 @@ public record ImportRequests(ConsoleContext console, Server server) {
     }
 
     /** Nothing is written if one file would be replaced. */
-    private void save(Path folder, String directory, Map<String, String> files) {
-        var root = folder.resolve(directory).normalize();
+    private void save(Path base, String directory, Map<String, String> files) {
+        var root = base.resolve(directory).normalize();
         try {
             for (var file : files.entrySet()) {
-                var path = folder.resolve(file.getKey()).normalize();
+                var path = base.resolve(file.getKey()).normalize();
                 if (!path.startsWith(root)
                         || (Files.exists(path)
                                 && !Arrays.equals(
@@ -68,7 +68,7 @@ public record ImportRequests(ConsoleContext console, Server server) {
                 }
             }
             for (var file : files.entrySet()) {
-                var path = folder.resolve(file.getKey()).normalize();
+                var path = base.resolve(file.getKey()).normalize();
                 Files.createDirectories(Objects.requireNonNull(path.getParent()));
                 PrivateFile.write(
                         path,

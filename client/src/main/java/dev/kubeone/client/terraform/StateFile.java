@@ -19,8 +19,8 @@ final class StateFile {
     private StateFile() {}
 
     /** @param workspace the value of TF_WORKSPACE, or "" */
-    static Optional<Path> in(Path folder, String workspace) {
-        var settings = folder.resolve(".terraform");
+    static Optional<Path> in(Path directory, String workspace) {
+        var settings = directory.resolve(".terraform");
         var backend = BACKEND.matcher(beginning(settings.resolve("terraform.tfstate")));
         if (backend.find() && !backend.group(1).equals("local")) {
             return Optional.empty();
@@ -28,8 +28,8 @@ final class StateFile {
         var chosen =
                 workspace.isEmpty() ? beginning(settings.resolve("environment")).strip() : workspace;
         var file = chosen.isEmpty() || chosen.equals("default")
-                ? folder.resolve("terraform.tfstate")
-                : folder.resolve("terraform.tfstate.d").resolve(chosen).resolve("terraform.tfstate");
+                ? directory.resolve("terraform.tfstate")
+                : directory.resolve("terraform.tfstate.d").resolve(chosen).resolve("terraform.tfstate");
         var text = beginning(file);
         return text.isBlank() || ENCRYPTED.matcher(text).find() ? Optional.empty() : Optional.of(file);
     }

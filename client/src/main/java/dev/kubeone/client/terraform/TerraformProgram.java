@@ -30,36 +30,36 @@ final class TerraformProgram {
         this.console = console;
     }
 
-    byte[] outputs(Path folder) {
+    byte[] outputs(Path directory) {
         var program = NAMES.stream()
                 .flatMap(name -> found(name).stream())
                 .findFirst()
                 .orElseThrow(() -> TerraformSource.failure(
-                        folder.toString(),
+                        directory.toString(),
                         "the directory has no state file, and neither terraform nor tofu is on PATH",
                         "install one of them, or pass the output of terraform output -json to -t",
                         null));
         try {
-            return run(program, folder);
+            return run(program, directory);
         } catch (IOException | UncheckedIOException | CompletionException cause) {
-            throw failure(program, folder, "could not run the command or read its output", cause);
+            throw failure(program, directory, "could not run the command or read its output", cause);
         } catch (InterruptedException cause) {
             Thread.currentThread().interrupt();
-            throw failure(program, folder, "interrupted", cause);
+            throw failure(program, directory, "interrupted", cause);
         }
     }
 
     private Optional<Path> found(String name) {
         return Arrays.stream(console.environment("PATH").split(File.pathSeparator, -1))
-                .filter(folder -> !folder.isEmpty())
-                .map(folder -> Path.of(folder, name))
+                .filter(directory -> !directory.isEmpty())
+                .map(directory -> Path.of(directory, name))
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst();
     }
 
-    private byte[] run(Path program, Path folder) throws IOException, InterruptedException {
+    private byte[] run(Path program, Path directory) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(program.toString(), "output", "-no-color", "-json")
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
         builder.environment().clear();
         builder.environment().putAll(console.environment());
@@ -70,11 +70,11 @@ final class TerraformProgram {
             var out = CompletableFuture.supplyAsync(() -> head(process.getInputStream(), LARGEST));
             var err = CompletableFuture.supplyAsync(() -> head(process.getErrorStream(), LONGEST_COMPLAINT));
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                throw failure(program, folder, "timed out after " + PATIENCE_SECONDS + " seconds", null);
+                throw failure(program, directory, "timed out after " + PATIENCE_SECONDS + " seconds", null);
             }
             if (process.exitValue() != 0) {
                 throw failure(
-                        program, folder, "exited with code " + process.exitValue() + ": " + line(err.join()), null);
+                        program, directory, "exited with code " + process.exitValue() + ": " + line(err.join()), null);
             }
             return out.join();
         } finally {
@@ -103,9 +103,9 @@ final class TerraformProgram {
         return text.isBlank() ? "no error output" : text.strip();
     }
 
-    private static RuntimeException failure(Path program, Path folder, String why, @Nullable Throwable cause) {
+    private static RuntimeException failure(Path program, Path directory, String why, @Nullable Throwable cause) {
         return TerraformSource.failure(
-                folder.toString(),
+                directory.toString(),
                 program + " output -json: " + why,
                 "run the command in that directory, or pass a file with its output to -t",
                 cause);

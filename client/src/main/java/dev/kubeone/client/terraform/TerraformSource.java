@@ -42,16 +42,16 @@ public final class TerraformSource {
         return new TerraformFile(source, file(source, path));
     }
 
-    private static TerraformFile folder(String source, Path folder, ConsoleContext console) {
-        Optional<Path> state = StateFile.in(folder, console.environment("TF_WORKSPACE"));
+    private static TerraformFile folder(String source, Path directory, ConsoleContext console) {
+        Optional<Path> state = StateFile.in(directory, console.environment("TF_WORKSPACE"));
         if (state.isPresent()) {
             var name = Path.of(source)
-                    .resolve(folder.relativize(state.get()))
+                    .resolve(directory.relativize(state.get()))
                     .normalize()
                     .toString();
             return new TerraformFile(name, file(name, state.get()));
         }
-        return new TerraformFile(source, new TerraformProgram(console).outputs(folder));
+        return new TerraformFile(source, new TerraformProgram(console).outputs(directory));
     }
 
     private static byte[] file(String name, Path path) {

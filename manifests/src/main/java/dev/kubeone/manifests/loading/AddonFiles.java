@@ -32,41 +32,42 @@ final class AddonFiles {
     private AddonFiles() {}
 
     /** Returns the text of each file by its path in the directory, in the order of the paths. */
-    static Map<String, String> texts(Path folder) {
-        var files = manifests(folder).stream().filter(file -> !isHidden(file)).toList();
+    static Map<String, String> texts(Path directory) {
+        var files =
+                manifests(directory).stream().filter(file -> !isHidden(file)).toList();
         if (files.size() > MOST_FILES) {
-            throw tooLarge(folder, "the directory contains more than " + MOST_FILES + " files");
+            throw tooLarge(directory, "the directory contains more than " + MOST_FILES + " files");
         }
         var texts = new TreeMap<String, String>();
         var total = 0L;
         for (var file : files) {
-            var content = content(folder, file);
+            var content = content(directory, file);
             total += content.length;
             if (total > LARGEST) {
-                throw tooLarge(folder, "the directory is larger than " + LARGEST / 1_000_000 + " MB");
+                throw tooLarge(directory, "the directory is larger than " + LARGEST / 1_000_000 + " MB");
             }
-            texts.put(name(folder, file), text(file, content));
+            texts.put(name(directory, file), text(file, content));
         }
         return texts;
     }
 
     /** Returns the hidden files that appear to contain objects, which KubeOne would apply. */
-    static List<String> hidden(Path folder) {
-        return manifests(folder).stream()
+    static List<String> hidden(Path directory) {
+        return manifests(directory).stream()
                 .filter(file -> isHidden(file) && Files.isRegularFile(file) && Files.isReadable(file))
-                .filter(file -> OBJECT.matcher(new String(content(folder, file), StandardCharsets.UTF_8))
+                .filter(file -> OBJECT.matcher(new String(content(directory, file), StandardCharsets.UTF_8))
                         .find())
-                .map(file -> name(folder, file))
+                .map(file -> name(directory, file))
                 .toList();
     }
 
-    static String name(Path folder, Path file) {
-        return folder.relativize(file).toString().replace('\\', '/');
+    static String name(Path directory, Path file) {
+        return directory.relativize(file).toString().replace('\\', '/');
     }
 
-    private static List<Path> manifests(Path folder) {
+    private static List<Path> manifests(Path directory) {
         var files = new ArrayList<Path>();
-        for (var entry : entries(folder)) {
+        for (var entry : entries(directory)) {
             if (!Files.isDirectory(entry)) {
                 files.add(entry);
             } else if (!isHidden(entry)) {
@@ -77,11 +78,11 @@ final class AddonFiles {
         return files;
     }
 
-    private static List<Path> entries(Path folder) {
-        try (var entries = Files.list(folder)) {
+    private static List<Path> entries(Path directory) {
+        try (var entries = Files.list(directory)) {
             return entries.sorted().toList();
         } catch (IOException cause) {
-            throw failure(folder, FileFault.why(cause), "make the directory readable", cause);
+            throw failure(directory, FileFault.why(cause), "make the directory readable", cause);
         }
     }
 
@@ -90,7 +91,7 @@ final class AddonFiles {
     }
 
     /** Skipping a broken link would prune the objects of its file. */
-    private static byte[] content(Path folder, Path file) {
+    private static byte[] content(Path directory, Path file) {
         if (!Files.isRegularFile(file)) {
             throw failure(
                     file,
@@ -98,7 +99,7 @@ final class AddonFiles {
                     "fix or remove it",
                     null);
         }
-        if (OwnFiles.include(file, folder)) {
+        if (OwnFiles.include(file, directory)) {
             throw failure(file, OwnFiles.WHY, "remove it from the directory", null);
         }
         try (var in = Files.newInputStream(file)) {
@@ -116,8 +117,8 @@ final class AddonFiles {
         }
     }
 
-    static OperatorException tooLarge(Path folder, String why) {
-        return failure(folder, why, "move images and charts elsewhere; addons should contain only manifests", null);
+    static OperatorException tooLarge(Path directory, String why) {
+        return failure(directory, why, "move images and charts elsewhere; addons should contain only manifests", null);
     }
 
     static OperatorException failure(Path where, String why, String next, @Nullable Throwable cause) {

@@ -34,57 +34,57 @@ final class AddonsBundle {
 
     private AddonsBundle() {}
 
-    static FileBundle pack(Path folder) {
-        if (!Files.isDirectory(folder)) {
-            throw AddonFiles.failure(folder, "no such directory", "correct addons.path in the manifest", null);
+    static FileBundle pack(Path directory) {
+        if (!Files.isDirectory(directory)) {
+            throw AddonFiles.failure(directory, "no such directory", "correct addons.path in the manifest", null);
         }
         try {
             var files = new TreeMap<String, byte[]>();
-            AddonFiles.texts(folder).forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
+            AddonFiles.texts(directory).forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
             var archive = archive(files);
             return FileBundle.ofAddons(digest(files), Base64.getEncoder().encodeToString(archive));
         } catch (IOException cause) {
-            throw AddonFiles.failure(folder, String.valueOf(cause), "make the directory readable", cause);
+            throw AddonFiles.failure(directory, String.valueOf(cause), "make the directory readable", cause);
         }
     }
 
     /** Packs a chart directory in Helm's layout, with all files under one top-level directory. */
-    static byte[] chart(Path folder) {
+    static byte[] chart(Path directory) {
         try {
-            return archive(ChartFiles.contents(folder));
+            return archive(ChartFiles.contents(directory));
         } catch (IOException cause) {
-            throw AddonFiles.failure(folder, String.valueOf(cause), "make the chart directory readable", cause);
+            throw AddonFiles.failure(directory, String.valueOf(cause), "make the chart directory readable", cause);
         }
     }
 
     /** Returns the names of the subdirectories that contain manifests. Each is an addon. */
-    static Set<String> folders(Path folder) {
-        return AddonFiles.texts(folder).keySet().stream()
+    static Set<String> directories(Path directory) {
+        return AddonFiles.texts(directory).keySet().stream()
                 .filter(name -> name.contains("/"))
                 .map(name -> name.substring(0, name.indexOf('/')))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the given names that occur in at least one packed manifest. */
-    static List<String> named(Path folder, Collection<String> names) {
-        var texts = AddonFiles.texts(folder);
+    static List<String> named(Path directory, Collection<String> names) {
+        var texts = AddonFiles.texts(directory);
         return names.stream()
                 .filter(name -> texts.values().stream().anyMatch(text -> text.contains(name)))
                 .toList();
     }
 
     /** Returns the names of packed files that contain a Kubernetes Secret. */
-    static List<String> secrets(Path folder) {
-        return AddonFiles.texts(folder).entrySet().stream()
-                .filter(file -> holdsSecret(folder, file.getKey(), file.getValue()))
+    static List<String> secrets(Path directory) {
+        return AddonFiles.texts(directory).entrySet().stream()
+                .filter(file -> holdsSecret(directory, file.getKey(), file.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private static boolean holdsSecret(Path folder, String name, String text) {
+    private static boolean holdsSecret(Path directory, String name, String text) {
         return isTemplate(text)
                 ? TemplateText.holdsSecret(text)
-                : parse(folder, name, text).stream()
+                : parse(directory, name, text).stream()
                         .anyMatch(object -> object.kind().equals("Secret"));
     }
 
@@ -101,11 +101,11 @@ final class AddonsBundle {
         }
     }
 
-    private static List<KubeObject> parse(Path folder, String name, String text) {
+    private static List<KubeObject> parse(Path directory, String name, String text) {
         try {
             return Manifests.parse(text);
         } catch (BadManifestException cause) {
-            throw AddonFiles.failure(folder.resolve(name), cause.getMessage(), "fix the file", cause);
+            throw AddonFiles.failure(directory.resolve(name), cause.getMessage(), "fix the file", cause);
         }
     }
 

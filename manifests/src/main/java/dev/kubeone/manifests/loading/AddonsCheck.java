@@ -22,14 +22,14 @@ import java.util.stream.Stream;
  * that do not apply addons.
  */
 final class AddonsCheck {
-    private final Path folder;
+    private final Path manifestDirectory;
     private final Map<String, String> credentials;
     private final List<Problem> problems = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
-    /** @param folder the absolute path of the manifest's directory */
-    AddonsCheck(Path folder, Map<String, String> credentials) {
-        this.folder = folder;
+    /** @param manifestDirectory the absolute path of the manifest's directory */
+    AddonsCheck(Path manifestDirectory, Map<String, String> credentials) {
+        this.manifestDirectory = manifestDirectory;
         this.credentials = credentials;
     }
 
@@ -39,9 +39,9 @@ final class AddonsCheck {
         if (!addons.enable()) {
             return;
         }
-        var directory = ManifestPaths.resolve(addons.path(), folder);
+        var directory = ManifestPaths.resolve(addons.path(), manifestDirectory);
         var texts = addons.path().isEmpty() ? Map.<String, String>of() : AddonFiles.texts(directory);
-        var directories = addons.path().isEmpty() ? Set.<String>of() : AddonsBundle.folders(directory);
+        var directories = addons.path().isEmpty() ? Set.<String>of() : AddonsBundle.directories(directory);
         AddonNames.unknown(addons, directories)
                 .forEach(each ->
                         diagnostics.problem("addons.addons[" + each.index() + "].name", each.why(), each.hint()));

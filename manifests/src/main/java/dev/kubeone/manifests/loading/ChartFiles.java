@@ -16,32 +16,32 @@ final class ChartFiles {
     private ChartFiles() {}
 
     /** Returns the contents in Helm's layout, with all files under one top-level directory. */
-    static Map<String, byte[]> contents(Path folder) throws IOException {
+    static Map<String, byte[]> contents(Path directory) throws IOException {
         var contents = new TreeMap<String, byte[]>();
         var total = 0L;
-        for (var file : files(folder)) {
+        for (var file : files(directory)) {
             total += Files.size(file);
             if (total > AddonFiles.LARGEST) {
                 throw AddonFiles.tooLarge(
-                        folder, "the directory is larger than " + AddonFiles.LARGEST / 1_000_000 + " MB");
+                        directory, "the directory is larger than " + AddonFiles.LARGEST / 1_000_000 + " MB");
             }
-            if (OwnFiles.include(file, folder)) {
+            if (OwnFiles.include(file, directory)) {
                 throw AddonFiles.failure(file, OwnFiles.WHY, "remove it from the chart", null);
             }
-            contents.put("chart/" + AddonFiles.name(folder, file), Files.readAllBytes(file));
+            contents.put("chart/" + AddonFiles.name(directory, file), Files.readAllBytes(file));
         }
         return contents;
     }
 
-    private static List<Path> files(Path folder) throws IOException {
-        try (var walk = Files.walk(folder, DEEPEST, FileVisitOption.FOLLOW_LINKS)) {
+    private static List<Path> files(Path directory) throws IOException {
+        try (var walk = Files.walk(directory, DEEPEST, FileVisitOption.FOLLOW_LINKS)) {
             var found = walk.filter(Files::isRegularFile)
-                    .filter(file -> !("/" + AddonFiles.name(folder, file)).contains("/."))
+                    .filter(file -> !("/" + AddonFiles.name(directory, file)).contains("/."))
                     .limit(AddonFiles.MOST_FILES + 1L)
                     .toList();
             if (found.size() > AddonFiles.MOST_FILES) {
                 throw AddonFiles.tooLarge(
-                        folder, "the directory contains more than " + AddonFiles.MOST_FILES + " files");
+                        directory, "the directory contains more than " + AddonFiles.MOST_FILES + " files");
             }
             return found;
         } catch (UncheckedIOException unreadable) {

@@ -27,23 +27,23 @@ import java.util.TreeMap;
 final class DirectoryFiles implements RelativeFiles {
     private static final String CHART = "data:application/gzip;base64,";
 
-    private final Path folder;
+    private final Path directory;
     private final Path working;
     private final TreeMap<String, byte[]> read = new TreeMap<>();
     private final TreeMap<String, FileBundle> packed = new TreeMap<>();
 
     /**
-     * @param folder the absolute path of the manifest's directory
+     * @param directory the absolute path of the manifest's directory
      * @param working the working directory
      */
-    DirectoryFiles(Path folder, Path working) {
-        this.folder = folder;
+    DirectoryFiles(Path directory, Path working) {
+        this.directory = directory;
         this.working = working.toAbsolutePath();
     }
 
     @Override
     public Located locate(String path) {
-        var beside = resolve(path, folder);
+        var beside = resolve(path, directory);
         var other = resolve(path, working);
         if (!Files.exists(beside)) {
             return Files.exists(other)
@@ -70,14 +70,14 @@ final class DirectoryFiles implements RelativeFiles {
 
     @Override
     public List<String> hidden(String path) {
-        return AddonFiles.hidden(resolve(path, folder));
+        return AddonFiles.hidden(resolve(path, directory));
     }
 
     @Override
     public Optional<byte[]> read(String path, int largest) {
         var known = read.get(path);
         if (known == null) {
-            known = content(resolve(path, folder), path, largest);
+            known = content(resolve(path, directory), path, largest);
             read.put(path, known);
         }
         return Optional.of(known);
@@ -87,7 +87,7 @@ final class DirectoryFiles implements RelativeFiles {
     public List<String> folder(String path) {
         pack(path);
         try {
-            return AddonsBundle.secrets(resolve(path, folder));
+            return AddonsBundle.secrets(resolve(path, directory));
         } catch (OperatorException refused) {
             var failure = refused.failure();
             throw new FileRefusedException(
@@ -124,17 +124,17 @@ final class DirectoryFiles implements RelativeFiles {
         if (path.endsWith(".tgz")) {
             return read(locate(path).path(), FilesCheck.LARGEST_CHART).orElseThrow();
         }
-        var besideManifest = Files.exists(resolve(path + "/Chart.yaml", folder));
-        return AddonsBundle.chart(resolve(path, besideManifest ? folder : working));
+        var besideManifest = Files.exists(resolve(path + "/Chart.yaml", directory));
+        return AddonsBundle.chart(resolve(path, besideManifest ? directory : working));
     }
 
     private FileBundle pack(String path) {
         return packed.computeIfAbsent(path, name -> {
             try {
-                return AddonsBundle.pack(resolve(name, folder));
+                return AddonsBundle.pack(resolve(name, directory));
             } catch (OperatorException refused) {
                 var failure = refused.failure();
-                var file = failure.where().equals(resolve(name, folder).toString()) ? "" : failure.where() + " ";
+                var file = failure.where().equals(resolve(name, directory).toString()) ? "" : failure.where() + " ";
                 throw new FileRefusedException("cannot be packed: " + file + failure.why(), failure.next(), refused);
             }
         });
@@ -143,7 +143,7 @@ final class DirectoryFiles implements RelativeFiles {
     private byte[] content(Path file, String path, int largest) {
         try {
             var real = file.toRealPath();
-            if (OwnFiles.include(real, folder)) {
+            if (OwnFiles.include(real, directory)) {
                 throw new FileRefusedException(OwnFiles.WHY, "Store the content in a separate file");
             }
             if (escapesDirectory(file, real)) {
@@ -174,7 +174,7 @@ final class DirectoryFiles implements RelativeFiles {
 
     /** Returns whether a path that appears to be inside the directory resolves to a file outside it. */
     private boolean escapesDirectory(Path file, Path real) throws IOException {
-        return file.startsWith(folder) && !real.startsWith(folder.toRealPath());
+        return file.startsWith(directory) && !real.startsWith(directory.toRealPath());
     }
 
     private static String resolvedPathHint(Path file, String path) {

@@ -34,9 +34,9 @@ public record ListedAddon(String name, String source, String version, String sta
         var addons = manifest.addons();
         var deleted =
                 addons.addons().stream().filter(Addon::delete).map(Addon::name).collect(Collectors.toSet());
-        var folders = addons.path().isEmpty() ? Set.<String>of() : AddonsBundle.folders(Path.of(addons.path()));
+        var directories = addons.path().isEmpty() ? Set.<String>of() : AddonsBundle.directories(Path.of(addons.path()));
         var wanted = WantedComponents.of(manifest);
-        var own = folders.stream().map(name -> {
+        var own = directories.stream().map(name -> {
             var source = addons.path() + "/" + name;
             if (!addons.enable()) {
                 return new ListedAddon(name, source, "", INACTIVE, "addons.enable is false");
@@ -52,9 +52,9 @@ public record ListedAddon(String name, String source, String version, String sta
             var name = component.name();
             var version = version(component, manifest.versions().kubernetes());
             if (addons.enable()
-                    && folders.stream()
-                            .anyMatch(
-                                    folder -> component.isCalled(folder) && !AddonNames.isLeftOut(manifest, folder))) {
+                    && directories.stream()
+                            .anyMatch(directory ->
+                                    component.isCalled(directory) && !AddonNames.isLeftOut(manifest, directory))) {
                 return new ListedAddon(name, OF_PRODUCT, version, INACTIVE, "replaced by your addon");
             }
             return deleted.stream().anyMatch(component::isCalled)
@@ -66,7 +66,7 @@ public record ListedAddon(String name, String source, String version, String sta
                             wanted.contains(component) ? INSTALL : INACTIVE,
                             why(component, wanted, addons));
         });
-        var unknown = AddonNames.unknown(addons, folders).stream()
+        var unknown = AddonNames.unknown(addons, directories).stream()
                 .map(each -> new ListedAddon(each.name(), "", "", "unknown", each.why()));
         return Stream.concat(Stream.concat(own, ofProduct), unknown).toList();
     }

@@ -11,8 +11,8 @@ final class OwnFiles {
 
     private OwnFiles() {}
 
-    /** @param folder the user's directory, which may itself be in the state directory */
-    static boolean include(Path file, Path folder) {
-        return OWN.isKey(file) || (OWN.includes(file) && !OWN.includes(folder));
+    /** @param directory the user's directory, which may itself be in the state directory */
+    static boolean include(Path file, Path directory) {
+        return OWN.isKey(file) || (OWN.includes(file) && !OWN.includes(directory));
     }
 }

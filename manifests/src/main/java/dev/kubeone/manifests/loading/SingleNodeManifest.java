@@ -24,8 +24,8 @@ public record SingleNodeManifest(ManifestSource source, SingleNode node) {
         return load(ManifestReader.of(text), "the generated manifest", source.directory());
     }
 
-    private ManifestFile load(ManifestReader reader, String name, Path folder) {
-        var files = new DirectoryFiles(folder, source.directory());
+    private ManifestFile load(ManifestReader reader, String name, Path directory) {
+        var files = new DirectoryFiles(directory, source.directory());
         var reading = reader.named(name)
                 .with(source.credentials())
                 .on(node)
@@ -35,14 +35,14 @@ public record SingleNodeManifest(ManifestSource source, SingleNode node) {
             throw new ManifestRefusedException(name, reading.problems(), reading.warnings());
         }
         return new ManifestFile(
-                local(reading.manifest(), folder),
+                local(reading.manifest(), directory),
                 source.fitting(files.bundle(reading.manifest()), FileBundle.MAX_BYTES),
                 reading.warnings(),
-                new InlineSecrets(reading.secrets(), sealer -> local(reading.sealed(sealer), folder)),
+                new InlineSecrets(reading.secrets(), sealer -> local(reading.sealed(sealer), directory)),
                 ProviderSecrets.NONE);
     }
 
-    private static KubeOneCluster local(KubeOneCluster manifest, Path folder) {
-        return SingleNode.withoutSsh(ManifestPaths.absolute(manifest, folder));
+    private static KubeOneCluster local(KubeOneCluster manifest, Path directory) {
+        return SingleNode.withoutSsh(ManifestPaths.absolute(manifest, directory));
     }
 }

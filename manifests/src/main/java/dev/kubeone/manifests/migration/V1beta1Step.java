@@ -46,17 +46,17 @@ final class V1beta1Step implements MigrationStep {
     // In v1beta1, the addons path defaults to ./addons. In v1beta2, it has no default.
     private static void addons(Rewriting manifest) {
         YamlPlace path = ADDONS.child("path");
-        YamlScalar folder = YamlScalar.text("./addons");
+        YamlScalar directory = YamlScalar.text("./addons");
         String message = "set to ./addons explicitly, because this is no longer the default";
         if (manifest.draft().get(ADDONS).filter(YamlMap.class::isInstance).isEmpty()) {
             return;
         }
         if (!manifest.has(path)) {
-            manifest.insert(path, folder, message);
+            manifest.insert(path, directory, message);
         } else if (manifest.scalar(path)
                 .filter(scalar -> scalar.isNull() || scalar.text().isEmpty())
                 .isPresent()) {
-            manifest.replace(path, "path", folder, message);
+            manifest.replace(path, "path", directory, message);
         }
     }
 }

@@ -15,8 +15,8 @@ record SourceLocations(String manifest, String other) {
 
     /** Returns a filter that reports a diagnostic only once, even if its source value was copied to several fields. */
     Predicate<Diagnostic> first() {
-        Set<String> told = new HashSet<>();
-        return f -> own(f) || told.add(f.line() + ":" + f.column() + ":" + f.origin() + ":" + f.message());
+        Set<String> reported = new HashSet<>();
+        return f -> own(f) || reported.add(f.line() + ":" + f.column() + ":" + f.origin() + ":" + f.message());
     }
 
     Problem problem(Diagnostic f) {

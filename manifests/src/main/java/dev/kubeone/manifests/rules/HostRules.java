@@ -123,12 +123,12 @@ final class HostRules {
      */
     private static void distinctHosts(KubeOneCluster cluster, Diagnostics diagnostics) {
         List<PlacedHost> hosts = PlacedHost.of(cluster);
-        Set<String> told = new HashSet<>();
+        Set<String> reported = new HashSet<>();
         unique(hosts, "hostname", host -> List.of(host.hostname()), new HashSet<>(), diagnostics);
-        unique(hosts, "publicAddress", host -> List.of(dialled(host)), told, diagnostics);
+        unique(hosts, "publicAddress", host -> List.of(dialled(host)), reported, diagnostics);
         // The private address may have been defaulted from the public one, in which case the duplicate is already
         // reported.
-        unique(hosts, "privateAddress", host -> List.of(host.privateAddress()), told, diagnostics);
+        unique(hosts, "privateAddress", host -> List.of(host.privateAddress()), reported, diagnostics);
         unique(hosts, "ipv6Addresses", HostConfig::ipv6Addresses, new HashSet<>(), diagnostics);
     }
 
@@ -136,7 +136,7 @@ final class HostRules {
             List<PlacedHost> hosts,
             String field,
             Function<HostConfig, List<String>> values,
-            Set<String> told,
+            Set<String> reported,
             Diagnostics diagnostics) {
         Map<Object, String> owners = new HashMap<>();
         for (PlacedHost placed : hosts) {
@@ -144,7 +144,7 @@ final class HostRules {
                 String owner = value.isEmpty() ? null : owners.putIfAbsent(same(value), placed.path());
                 if (owner != null
                         && !diagnostics.unread(placed.field(field))
-                        && told.add(owner + " " + placed.path())) {
+                        && reported.add(owner + " " + placed.path())) {
                     String message = owner + " has the same " + field + " " + DisplayValue.quoted(value);
                     diagnostics.problem(placed.field(field), message, "");
                 }

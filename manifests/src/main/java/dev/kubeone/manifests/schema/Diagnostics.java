@@ -195,8 +195,8 @@ public final class Diagnostics {
             int column = at == null ? 1 : at.getColumn() + 1;
             String origin = Origin.of(at);
             int[] place = origin.isEmpty() ? placing.original(line, column) : new int[] {line, column};
-            String told = Origin.isConcealed(at) ? Origin.withoutValue(message) : message;
-            list.add(new Diagnostic(place[0], place[1], path, clean(told), clean(hint), origin));
+            String shown = Origin.isConcealed(at) ? Origin.withoutValue(message) : message;
+            list.add(new Diagnostic(place[0], place[1], path, clean(shown), clean(hint), origin));
         }
     }
 

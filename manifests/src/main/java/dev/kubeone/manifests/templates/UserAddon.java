@@ -41,18 +41,18 @@ public record UserAddon(String name, Map<String, String> files, boolean template
         if (wanted == null || !wanted.enable()) {
             return List.of();
         }
-        var folders = new TreeMap<String, Map<String, String>>();
+        var directories = new TreeMap<String, Map<String, String>>();
         var root = new TreeMap<String, String>();
         texts.forEach((path, text) -> {
             var parts = path.split("/");
             if (parts.length == 1) {
                 root.put(path, text);
             } else if (parts.length == 2) {
-                folders.computeIfAbsent(parts[0], name -> new TreeMap<>()).put(path, text);
+                directories.computeIfAbsent(parts[0], name -> new TreeMap<>()).put(path, text);
             }
         });
         var addons = new ArrayList<UserAddon>();
-        folders.forEach((name, files) -> {
+        directories.forEach((name, files) -> {
             var entry = wanted.addons().stream()
                     .filter(addon -> addon.name().equals(name))
                     .findFirst();

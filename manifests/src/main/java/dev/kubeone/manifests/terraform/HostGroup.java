@@ -117,7 +117,7 @@ final class HostGroup {
                 .forEach(name ->
                         group.get(name).ifPresent(value -> fields.add(field(SHARED.getOrDefault(name, name), value))));
         group.get(KUBELET)
-                .flatMap(value -> KubeletSettings.of(value, group.path().child(KUBELET), diagnostics))
+                .flatMap(value -> KubeletOutputs.of(value, group.path().child(KUBELET), diagnostics))
                 .ifPresent(value -> fields.add(field("kubelet", value)));
         return fields;
     }

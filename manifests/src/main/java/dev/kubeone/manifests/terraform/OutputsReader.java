@@ -53,7 +53,7 @@ final class OutputsReader {
     private final Set<String> others = new TreeSet<>();
     private final Map<Output, Node> values = new EnumMap<>(Output.class);
     private boolean encrypted;
-    private boolean told;
+    private boolean reported;
 
     private OutputsReader(byte[] content, Diagnostics diagnostics) {
         this.content = WrappedOutput.unwrapped(content);
@@ -72,7 +72,7 @@ final class OutputsReader {
     }
 
     private boolean hasContract() {
-        if (!values.isEmpty() || told) {
+        if (!values.isEmpty() || reported) {
             return !values.isEmpty();
         }
         String hint = "Pass the directory in which Terraform was applied, or the result of terraform output -json";
@@ -185,7 +185,7 @@ final class OutputsReader {
 
     private void report(Mark mark, String message, String hint) {
         diagnostics.problem(mark, message, hint);
-        told = true;
+        reported = true;
     }
 
     private static Mark start() {

@@ -169,7 +169,7 @@ class InputFilesTest {
 
         assertThat(AddonFiles.texts(working.resolve("prod/addons")))
                 .containsOnlyKeys("linked/b.json", "my site/A.YAML", "my site/empty.yml");
-        assertThat(AddonsBundle.folders(working.resolve("prod/addons"))).containsExactly("linked", "my site");
+        assertThat(AddonsBundle.directories(working.resolve("prod/addons"))).containsExactly("linked", "my site");
         assertThat(loaded.warnings()).anyMatch(warning -> warning.contains("hidden file my site/.old.yaml"));
     }
 

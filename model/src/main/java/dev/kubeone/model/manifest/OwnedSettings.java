@@ -51,9 +51,7 @@ public final class OwnedSettings {
             "tlsCipherSuites",
             "Set tlsCipherSuites.kubelet",
             "containerLogMax(Size|Files)",
-            "Set it under loggingConfig",
-            "(systemReserved|kubeReserved|evictionHard)(\\..*)?|maxPods|podPidsLimit|imageGC(High|Low)ThresholdPercent|imageM(in|ax)imumGCAge",
-            "Set it next to extraConfig");
+            "Set it under loggingConfig");
 
     private static final Map<String, String> KUBE_PROXY = Map.of(
             "apiVersion|kind|hostnameOverride|clientConnection\\.kubeconfig", FIXED,
@@ -75,7 +73,9 @@ public final class OwnedSettings {
 
     /** @param path the field names from the root of the configuration, joined by dots */
     public static Optional<String> kubelet(String path) {
-        return find(KUBELET, path);
+        return KubeletField.isField(path.split("\\.", 2)[0])
+                ? Optional.of("Set it next to extraConfig")
+                : find(KUBELET, path);
     }
 
     /** @param path as for {@link #kubelet} */

@@ -67,10 +67,10 @@ public record FileBundle(String sha256, String archive, NamedFiles named, Map<St
      * Returns the subset needed to render objects. Of the referenced files, only the CA bundle for pods is included,
      * and of the secrets, only those that templates use.
      */
-    public FileBundle ofObjects(boolean folder) {
+    public FileBundle ofObjects(boolean directory) {
         var used = new TreeMap<>(credentials);
         used.keySet().removeIf(name -> !name.startsWith(TEMPLATES));
-        return (folder ? ofAddons(sha256, archive) : EMPTY)
+        return (directory ? ofAddons(sha256, archive) : EMPTY)
                 .with(named.only(NamedFiles.CERTIFICATES))
                 .withCredentials(used);
     }

@@ -32,9 +32,9 @@ public final class AddonsExist implements Guard {
     }
 
     private Stream<Blocker> missing(ClusterView view, List<String> leftOut) {
-        var folders = Stream.concat(view.components().stream().map(ObjectSet::name), leftOut.stream())
+        var directories = Stream.concat(view.components().stream().map(ObjectSet::name), leftOut.stream())
                 .collect(Collectors.toSet());
-        return AddonNames.unknown(view.manifest().addons(), folders).stream()
+        return AddonNames.unknown(view.manifest().addons(), directories).stream()
                 .map(unknown -> blocker(
                         "",
                         unknown.why(),

@@ -10,10 +10,10 @@ import java.util.Map;
 /** The file that lists the configuration files of the admission plugins. */
 public final class AdmissionConfiguration implements ApiServerFeature.Content {
     /** The directory of admission plugin configuration in the API server's pod. */
-    public static final String FOLDER = "/etc/kubernetes/kubeone/admission";
+    public static final String DIRECTORY = "/etc/kubernetes/kubeone/admission";
 
     public static final ApiServerFeature.HostFile FILE =
-            new ApiServerFeature.HostFile(FOLDER + "/config.yaml", new AdmissionConfiguration(), "");
+            new ApiServerFeature.HostFile(DIRECTORY + "/config.yaml", new AdmissionConfiguration(), "");
 
     /** Whether any plugin has a configuration. */
     public static boolean wanted(KubeOneCluster manifest) {
@@ -27,7 +27,7 @@ public final class AdmissionConfiguration implements ApiServerFeature.Content {
         configurations(manifest)
                 .forEach(file -> plugins.add(Yaml.fields()
                         .put("name", file.configures())
-                        .put("path", file.path().substring(FOLDER.length() + 1))
+                        .put("path", file.path().substring(DIRECTORY.length() + 1))
                         .map()));
         return Yaml.documents(List.of(Yaml.fields()
                 .put("apiVersion", "apiserver.config.k8s.io/v1")

@@ -55,11 +55,11 @@ public interface ApiServerFeature {
      */
     record HostFile(String path, Content content, String configures) {
         /** This directory is rolled back with the flags if the API server does not become ready. */
-        static final String FOLDER = "/etc/kubernetes/kubeone/";
+        static final String DIRECTORY = "/etc/kubernetes/kubeone/";
 
         public HostFile {
-            if (!path.startsWith(FOLDER)) {
-                throw new IllegalArgumentException(path + " is not in " + FOLDER);
+            if (!path.startsWith(DIRECTORY)) {
+                throw new IllegalArgumentException(path + " is not in " + DIRECTORY);
             }
         }
     }

@@ -41,10 +41,10 @@ final class AuditLog implements ApiServerFeature {
     @Override
     public Stream<Mount> mounts(KubeOneCluster manifest) {
         var path = manifest.features().staticAuditLog().config().logPath();
-        var folder = path.substring(0, path.lastIndexOf('/'));
+        var directory = path.substring(0, path.lastIndexOf('/'));
         return Stream.of(
                 new Mount("audit-policy", AuditPolicy.PATH, true, "File"),
-                new Mount("audit-log", folder.isEmpty() ? "/" : folder, false, "DirectoryOrCreate"));
+                new Mount("audit-log", directory.isEmpty() ? "/" : directory, false, "DirectoryOrCreate"));
     }
 
     @Override

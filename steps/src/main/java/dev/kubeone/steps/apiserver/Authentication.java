@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Authenticates users with a user-supplied AuthenticationConfiguration. */
 final class Authentication implements ApiServerFeature {
-    private static final String PATH = HostFile.FOLDER + "authentication.yaml";
+    private static final String PATH = HostFile.DIRECTORY + "authentication.yaml";
     private static final String FLAG = "authentication-config";
 
     @Override

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** Limits the rate of events that the API server accepts, using a user-supplied configuration file. */
 final class EventRateLimit implements ApiServerFeature {
-    static final String PATH = AdmissionConfiguration.FOLDER + "/event-rate-limit.yaml";
+    static final String PATH = AdmissionConfiguration.DIRECTORY + "/event-rate-limit.yaml";
 
     private static final String PLUGIN = "EventRateLimit";
 

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** Assigns node selectors to pods by namespace, using a user-supplied configuration file. */
 final class PodNodeSelector implements ApiServerFeature {
-    static final String PATH = AdmissionConfiguration.FOLDER + "/pod-node-selector.yaml";
+    static final String PATH = AdmissionConfiguration.DIRECTORY + "/pod-node-selector.yaml";
 
     private static final String PLUGIN = "PodNodeSelector";
 

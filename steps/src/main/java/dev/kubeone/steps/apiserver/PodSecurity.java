@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * kubernetes.io/docs/tasks/configure-pod-container/enforce-standards-admission-controller.
  */
 final class PodSecurity implements ApiServerFeature {
-    private static final String PATH = AdmissionConfiguration.FOLDER + "/pod-security.yaml";
+    private static final String PATH = AdmissionConfiguration.DIRECTORY + "/pod-security.yaml";
 
     @Override
     public boolean wanted(Features features) {

@@ -14,7 +14,7 @@ public final class BudgetsCanBeMet implements Guard {
     public List<Blocker> blockers(ClusterView view) {
         return forced(view)
                 ? List.of()
-                : never(view)
+                : unmeetable(view)
                         .map(budget -> blocker(
                                 "budget " + budget.name(),
                                 demand(budget) + ", so none of them can be evicted",
@@ -25,8 +25,8 @@ public final class BudgetsCanBeMet implements Guard {
 
     @Override
     public List<String> warnings(ClusterView view) {
-        var past = forced(view)
-                ? never(view)
+        var overridden = forced(view)
+                ? unmeetable(view)
                         .map(budget -> "budget " + budget.name() + ": " + demand(budget)
                                 + "; its pods will be deleted, forced by "
                                 + view.manifest().drain().forcedBy())
@@ -36,7 +36,7 @@ public final class BudgetsCanBeMet implements Guard {
                 .map(budget -> "budget " + budget.name() + ": " + demand(budget)
                         + "; the drain waits for its controller to release it after the cordon");
         return Stream.concat(
-                        Stream.concat(past, released),
+                        Stream.concat(overridden, released),
                         budgets(view)
                                 .filter(budget -> !demandsAll(budget) && budget.allowed() == 0)
                                 .map(budget -> "budget " + budget.name() + " currently allows no disruptions: "
@@ -46,7 +46,7 @@ public final class BudgetsCanBeMet implements Guard {
                 .toList();
     }
 
-    private static Stream<BudgetFacts> never(ClusterView view) {
+    private static Stream<BudgetFacts> unmeetable(ClusterView view) {
         return budgets(view).filter(budget -> demandsAll(budget) && !isReleased(view, budget));
     }
 

@@ -2,12 +2,12 @@ package dev.kubeone.steps.imports;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.kubeone.model.manifest.KubeletField;
 import dev.kubeone.model.manifest.OwnedSettings;
 import dev.kubeone.steps.render.Yaml;
 import dev.kubeone.steps.settings.KubeletFileSettings;
 import dev.kubeone.steps.settings.Setting;
 import dev.kubeone.steps.settings.SettingsReport;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,57 +28,72 @@ final class ImportedKubelets {
 
     private static final Pattern FLAG = Pattern.compile("(?<![^\\s\"'])--([a-z][a-z0-9-]*)");
 
-    private final Map<String, Map<String, JsonNode>> byNode = new LinkedHashMap<>();
-    private final Set<String> fields = new TreeSet<>();
+    private final Map<String, Map<String, JsonNode>> byNode;
+    private final Set<String> fields;
 
-    ImportedKubelets(SettingsReport report, List<String> nodes, Additions additions) {
-        var shared = KubeletFileSettings.leaves(Yaml.read(report.text("KubeletConfiguration")));
-        Stream.concat(
-                        Stream.of("KubeletConfiguration", "kubelet"),
-                        report.names("kubelet-drop-in/").stream().map("kubelet-drop-in/"::concat))
-                .flatMap(name -> KubeletFileSettings.of(report.text(name)).stream())
-                .forEach(setting -> fields.add(setting.name()));
-        KubeletFileSettings.ofFlags(report.text("kubelet-flags"))
-                .forEach(flag -> fields.add(KubeletFileSettings.OF_FLAGS.getOrDefault(flag.name(), "")));
-        extraFlags(report, additions);
-        var reported = new ArrayList<Map<String, JsonNode>>();
-        for (var node : nodes) {
-            var own = KubeletFileSettings.leaves(
-                    Yaml.read(report.text("configz/" + node)).path("kubeletconfig"));
-            if (!own.isEmpty()) {
-                reported.add(own);
-            } else if (!report.has(ClusterImport.EXPIRED)) {
-                additions.note("the kubelet on " + node
-                        + " did not report its settings; those in kubeadm's ConfigMap are assumed");
-            }
-            byNode.put(node, own.isEmpty() ? shared : own);
-        }
-        reported.stream()
-                .flatMap(own -> own.keySet().stream())
-                .filter(field -> reported.stream()
-                                .map(own -> own.getOrDefault(field, MissingNode.getInstance()))
-                                .distinct()
-                                .count()
-                        > 1)
-                .forEach(fields::add);
+    private ImportedKubelets(Map<String, Map<String, JsonNode>> byNode, Set<String> fields) {
+        this.byNode = byNode;
+        this.fields = fields;
+    }
+
+    static ImportedKubelets read(SettingsReport report, List<String> nodes, Additions additions) {
+        var fields = new TreeSet<>(inFiles(report));
+        fields.addAll(inExtraFlags(report, additions));
+        var byNode = new LinkedHashMap<String, Map<String, JsonNode>>();
+        nodes.forEach(node -> byNode.put(node, reportedBy(node, report, additions)));
+        fields.addAll(
+                differing(byNode.values().stream().filter(own -> !own.isEmpty()).toList()));
         fields.removeIf(OF_HOST.asMatchPredicate());
+        var shared = KubeletFileSettings.leaves(Yaml.read(report.text("KubeletConfiguration")));
+        byNode.replaceAll((node, own) -> own.isEmpty() ? shared : own);
+        return new ImportedKubelets(byNode, fields);
+    }
+
+    private static List<String> inFiles(SettingsReport report) {
+        var dropIns = report.names("kubelet-drop-in/").stream().map("kubelet-drop-in/"::concat);
+        var configured = Stream.concat(Stream.of("KubeletConfiguration", "kubelet"), dropIns)
+                .flatMap(name -> KubeletFileSettings.of(report.text(name)).stream());
+        var flags = KubeletFileSettings.ofFlags(report.text("kubelet-flags")).stream()
+                .flatMap(flag -> KubeletField.ofFlag(flag.name()).stream());
+        return Stream.concat(configured.map(Setting::name), flags.map(KubeletField::name))
+                .toList();
     }
 
     /** The values come from the kubelets' reports. A note has only the name, because a value may be a secret. */
-    private void extraFlags(SettingsReport report, Additions additions) {
-        FLAG.matcher(report.text("kubelet-extra"))
+    private static List<String> inExtraFlags(SettingsReport report, Additions additions) {
+        var flags = FLAG.matcher(report.text("kubelet-extra"))
                 .results()
                 .map(flag -> flag.group(1))
-                .forEach(flag -> {
-                    var field = KubeletFileSettings.OF_FLAGS.get(flag);
-                    if (field != null) {
-                        fields.add(field);
-                    } else if (!flag.matches("node-ip|hostname-override")) {
-                        additions.note(
+                .toList();
+        flags.stream()
+                .filter(flag -> KubeletField.ofFlag(flag).isEmpty() && !flag.matches("node-ip|hostname-override"))
+                .forEach(
+                        flag -> additions.note(
                                 "the kubelet flag --" + flag + " in KUBELET_EXTRA_ARGS on " + report.text("node")
-                                        + " is not imported; it stays on its host, but new hosts get it only if you set it under kubeletConfig or files");
-                    }
-                });
+                                        + " is not imported; it stays on its host, but new hosts get it only if you set it under kubeletConfig or files"));
+        return flags.stream()
+                .flatMap(flag -> KubeletField.ofFlag(flag).stream())
+                .map(KubeletField::name)
+                .toList();
+    }
+
+    private static Map<String, JsonNode> reportedBy(String node, SettingsReport report, Additions additions) {
+        var own = KubeletFileSettings.leaves(
+                Yaml.read(report.text("configz/" + node)).path("kubeletconfig"));
+        if (own.isEmpty() && !report.has(ClusterImport.EXPIRED)) {
+            additions.note("the kubelet on " + node
+                    + " did not report its settings; those in kubeadm's ConfigMap are assumed");
+        }
+        return own;
+    }
+
+    private static List<String> differing(List<Map<String, JsonNode>> reports) {
+        return reports.stream()
+                .flatMap(own -> own.entrySet().stream())
+                .filter(field ->
+                        reports.stream().anyMatch(other -> !field.getValue().equals(other.get(field.getKey()))))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Returns the settings that all nodes have with the same value. */
@@ -116,8 +131,6 @@ final class ImportedKubelets {
         }
         return instead.isEmpty()
                 ? Optional.of("extraConfig." + setting.name())
-                : Optional.of(setting.name())
-                        .filter(name ->
-                                KubeletFileSettings.OF_FLAGS.containsValue(name) || name.equals("imageMaximumGCAge"));
+                : Optional.of(setting.name()).filter(KubeletField::isField);
     }
 }

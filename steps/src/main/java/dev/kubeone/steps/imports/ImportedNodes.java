@@ -64,7 +64,7 @@ record ImportedNodes(ImportRequest request, HostConfig seed, SettingsReport repo
                 .map(Node::new)
                 .toList();
         var kubelets =
-                new ImportedKubelets(report, nodes.stream().map(Node::name).toList(), additions);
+                ImportedKubelets.read(report, nodes.stream().map(Node::name).toList(), additions);
         var common = kubelets.common();
         for (var setting : lost(seed.toBuilder().kubelet(KubeletConfig.DEFAULTS).build(), common)) {
             var field = Optional.ofNullable(OF_CLUSTER.get(setting.name()))

@@ -110,7 +110,8 @@ public final class ComponentArguments {
     private List<Volume> apiServerVolumes() {
         var mounts = ApiServerFeatures.wanted(manifest).flatMap(feature -> feature.mounts(manifest));
         var admission = AdmissionConfiguration.wanted(manifest)
-                ? Stream.of(new ApiServerFeature.Mount("admission", AdmissionConfiguration.FOLDER, true, "Directory"))
+                ? Stream.of(
+                        new ApiServerFeature.Mount("admission", AdmissionConfiguration.DIRECTORY, true, "Directory"))
                 : Stream.<ApiServerFeature.Mount>of();
         return Stream.concat(mounts, admission)
                 .map(mount -> new Volume(mount.name(), mount.path(), mount.path(), mount.readOnly(), mount.type()))

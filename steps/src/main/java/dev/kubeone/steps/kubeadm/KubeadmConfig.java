@@ -213,7 +213,7 @@ public final class KubeadmConfig {
         var arguments = new TreeMap<String, String>();
         // The flag accepts only IP addresses. For a hostname, the kubelet detects its address.
         IpAddress.parse(host.privateAddress()).ifPresent(ip -> arguments.put("node-ip", nodeAddresses(host)));
-        arguments.put("config-dir", KubeletSettings.FOLDER);
+        arguments.put("config-dir", KubeletSettings.DIRECTORY);
         if (manifest.cloudProvider().external()) {
             // The node registers with a taint that only a cloud controller manager removes.
             arguments.put("cloud-provider", "external");

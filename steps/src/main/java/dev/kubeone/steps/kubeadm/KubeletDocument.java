@@ -2,11 +2,13 @@ package dev.kubeone.steps.kubeadm;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.KubeletConfig;
+import dev.kubeone.model.manifest.KubeletField;
 import dev.kubeone.model.network.Cidr;
 import dev.kubeone.steps.render.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The kubelet's configuration that kubeadm gives to every node that joins, including those outside the manifest. */
 final class KubeletDocument {
@@ -42,17 +44,9 @@ final class KubeletDocument {
     static void putSettings(Yaml.Fields document, KubeOneCluster manifest, KubeletConfig kubelet) {
         document.put("containerLogMaxSize", manifest.loggingConfig().containerLogMaxSize())
                 .put("containerLogMaxFiles", manifest.loggingConfig().containerLogMaxFiles())
-                .put("tlsCipherSuites", manifest.tlsCipherSuites().kubelet())
-                .put("systemReserved", kubelet.systemReserved())
-                .put("kubeReserved", kubelet.kubeReserved())
-                .put("evictionHard", kubelet.evictionHard())
-                .put("maxPods", kubelet.maxPods())
-                .put("imageGCHighThresholdPercent", kubelet.imageGCHighThresholdPercent())
-                .put("imageGCLowThresholdPercent", kubelet.imageGCLowThresholdPercent())
-                .put("imageMinimumGCAge", kubelet.imageMinimumGCAge())
-                .put("imageMaximumGCAge", kubelet.imageMaximumGCAge())
-                .put("podPidsLimit", kubelet.podPidsLimit())
-                .put("clusterDNS", manifest.clusterNetwork().clusterDNS());
+                .put("tlsCipherSuites", manifest.tlsCipherSuites().kubelet());
+        Stream.of(KubeletField.values()).forEach(field -> document.put(field.name(), field.in(kubelet)));
+        document.put("clusterDNS", manifest.clusterNetwork().clusterDNS());
     }
 
     /** Adds the fields that kubeadm derives from the cluster network: the domain and the tenth Service address. */

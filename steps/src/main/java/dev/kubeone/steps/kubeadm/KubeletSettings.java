@@ -4,9 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.model.manifest.FreeForm;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.KubeletField;
 import dev.kubeone.steps.render.Yaml;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The kubelet drop-in file with a host's per-host and cluster-wide settings. It overrides the configuration that the
@@ -14,29 +18,12 @@ import java.util.Map;
  */
 public final class KubeletSettings {
     /** The kubelet reads every file in this directory. */
-    static final String FOLDER = "/etc/kubernetes/kubelet.conf.d";
+    static final String DIRECTORY = "/etc/kubernetes/kubelet.conf.d";
 
-    public static final String PATH = FOLDER + "/10-kubeone.conf";
+    public static final String PATH = DIRECTORY + "/10-kubeone.conf";
 
     /** The name sorts first, so that the user's own files take precedence. */
-    public static final String DEFAULTS_PATH = FOLDER + "/0-kubeone.conf";
-
-    /** A null removes a field. Numbers are stated, because not every release fills in defaults after it has merged the files. */
-    private static final String DEFAULTS = """
-            apiVersion: kubelet.config.k8s.io/v1beta1
-            kind: KubeletConfiguration
-            clusterDNS: %s
-            tlsCipherSuites: null
-            systemReserved: null
-            kubeReserved: null
-            evictionHard: %s
-            maxPods: 110
-            podPidsLimit: -1
-            imageGCHighThresholdPercent: 85
-            imageGCLowThresholdPercent: 80
-            imageMinimumGCAge: 2m
-            imageMaximumGCAge: 0s
-            """;
+    public static final String DEFAULTS_PATH = DIRECTORY + "/0-kubeone.conf";
 
     /** The kubelet's own thresholds, which it applies only if its main file has none. */
     private static final String EVICTION = "{memory.available: 100Mi, nodefs.available: 10%, nodefs.inodesFree: 5%,"
@@ -68,7 +55,13 @@ public final class KubeletSettings {
      * @param ownEviction whether the manifest's cluster-wide thresholds replace those of the kubelet
      */
     public static String defaults(List<String> dns, boolean ownEviction) {
-        return DEFAULTS.formatted(Yaml.tree(dns), ownEviction ? "null" : EVICTION);
+        var fields = Stream.of(KubeletField.values())
+                // Another order would change the file's digest, which restarts every kubelet.
+                .sorted(Comparator.comparing(field -> field.name().startsWith("image")))
+                .map(field -> field + ": "
+                        + (field == KubeletField.evictionHard && !ownEviction ? EVICTION : field.reset()) + "\n");
+        return "apiVersion: " + KubeletDocument.API + "\nkind: " + KubeletDocument.KIND + "\nclusterDNS: "
+                + Yaml.tree(dns) + "\ntlsCipherSuites: null\n" + fields.collect(Collectors.joining());
     }
 
     /** Returns the host's whole configuration after an upgrade, without the kubelet's and kubeadm's defaults. */

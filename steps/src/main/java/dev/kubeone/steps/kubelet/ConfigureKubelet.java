@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubelet;
 
+import dev.kubeone.model.manifest.KubeletField;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
@@ -40,8 +41,8 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
             Optional<List<String>> dns,
             Optional<Boolean> ownEviction) {}
 
-    /** The script also gets the file of defaults, which would make plans larger. */
-    public record Environment(Inputs inputs, Optional<String> kubeletDefaults) {}
+    /** The script also gets the file of defaults and the flags to remove, which would make plans larger. */
+    public record Environment(Inputs inputs, Optional<String> kubeletDefaults, String oldFlags) {}
 
     @Override
     public String title() {
@@ -111,7 +112,7 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
         inputs.node().ifPresent(node -> CloudTaint.set(context, node));
         var defaults = inputs.dns()
                 .map(dns -> KubeletSettings.defaults(dns, inputs.ownEviction().isPresent()));
-        return context.runJob(script(""), new Environment(inputs, defaults));
+        return context.runJob(script(""), new Environment(inputs, defaults, String.join("|", KubeletField.oldFlags())));
     }
 
     @Override

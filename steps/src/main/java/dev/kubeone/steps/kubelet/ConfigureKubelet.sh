@@ -2,6 +2,7 @@
 # Purpose: apply this host's kubelet settings on top of the cluster-wide configuration.
 # Inputs:  KUBELET_SETTINGS   content of the drop-in file
 #          KUBELET_DEFAULTS   optional: content of the file before it, which resets the fields of the cluster-wide configuration
+#          OLD_FLAGS          the flags that these files replace, separated by |
 #          CLOUD_PROVIDER     optional: value of --cloud-provider for a node whose kubelet lacks the flag
 #          REQUEST_CERTIFICATE   optional: the kubelet must get its serving certificate from the cluster CA
 #          RESET_MANAGERS     optional: the node is drained, and its CPU or memory manager changes
@@ -20,7 +21,7 @@ if [[ -n ${REQUEST_CERTIFICATE:-} ]]; then request_serving_certificate; fi
 if [[ ! -s $flags ]]; then exit 0; fi
 
 # Nodes that were created without the file have these settings as flags, which would take precedence.
-arguments=$(sed -E 's/ ?--(system-reserved|kube-reserved|eviction-hard|max-pods|pod-max-pids|image-gc-high-threshold|image-gc-low-threshold|minimum-image-ttl-duration)=[^ "]*//g' "$flags")
+arguments=$(sed -E "s/ ?--($OLD_FLAGS)=[^ \"]*//g" "$flags")
 if [[ $arguments != *--config-dir=* ]]; then arguments=${arguments%\"}" --config-dir=$folder\""; fi
 if [[ -n ${CLOUD_PROVIDER:-} && $arguments != *--cloud-provider=* ]]; then
   arguments=${arguments%\"}" --cloud-provider=$CLOUD_PROVIDER\""

@@ -14,7 +14,7 @@ public final class ContainerdConfig {
     public static final String PATH = "/etc/containerd/config.toml";
 
     /** The directory for configuration from operators and their tools, such as NVIDIA's. */
-    public static final String FOLDER = "/etc/containerd/conf.d";
+    public static final String DIRECTORY = "/etc/containerd/conf.d";
 
     private final KubeOneCluster manifest;
     private final String version;
@@ -51,7 +51,7 @@ public final class ContainerdConfig {
                   runtime_type = "io.containerd.runc.v2"
                 [plugins."%s".containerd.runtimes.runc.options]
                   SystemdCgroup = true
-                """.formatted(old ? 2 : 3, FOLDER, sandbox, images, runtime, runtime) + logins(images);
+                """.formatted(old ? 2 : 3, DIRECTORY, sandbox, images, runtime, runtime) + logins(images);
     }
 
     /**

@@ -20,7 +20,7 @@ public final class ContainerdSettings implements Guard {
                         host.name(),
                         ContainerdConfig.PATH + " sets " + found(host)
                                 + ", which would be lost because kubeone manages this file",
-                        "move these settings to a file in " + ContainerdConfig.FOLDER
+                        "move these settings to a file in " + ContainerdConfig.DIRECTORY
                                 + ", which containerd also reads"))
                 .toList();
     }
@@ -45,7 +45,7 @@ public final class ContainerdSettings implements Guard {
                 .filter(host -> host.member() && !found(host).isEmpty())
                 .map(host -> host.name() + ": " + ContainerdConfig.PATH + " sets " + found(host)
                         + "; the manifest's containerd settings are not applied to it until these settings are moved to a"
-                        + " file in " + ContainerdConfig.FOLDER);
+                        + " file in " + ContainerdConfig.DIRECTORY);
     }
 
     private static String found(HostView host) {

@@ -39,7 +39,7 @@ public final class RuntimeCheck extends HostCheck<RuntimeCheck.Facts> {
         facts.customConfig()
                 .ifPresent(path -> lines.add(
                         path + " is user-managed and is replaced until a reset; move the settings that nodes need to "
-                                + ContainerdConfig.FOLDER + " or containerRuntime.containerd"));
+                                + ContainerdConfig.DIRECTORY + " or containerRuntime.containerd"));
         facts.registryFiles()
                 .forEach(path -> lines.add(path
                         + (host.facts().files().containsKey(path)

@@ -58,11 +58,11 @@ final class FamilyScripts {
                 : text(FamilyDirectory.shipped(parts[1]), parts[2]);
     }
 
-    private static Optional<String> text(FamilyDirectory folder, String script) {
+    private static Optional<String> text(FamilyDirectory directory, String script) {
         if (script.equals(DATA)) {
-            return folder.exists() ? Optional.of(variables(Optional.of(folder.family()))) : Optional.empty();
+            return directory.exists() ? Optional.of(variables(Optional.of(directory.family()))) : Optional.empty();
         }
-        return folder.script(script).map(ScriptFiles::withoutHeader);
+        return directory.script(script).map(ScriptFiles::withoutHeader);
     }
 
     private static String choice(OsCatalog catalog, String step) {
@@ -75,9 +75,9 @@ final class FamilyScripts {
     }
 
     private static String all(OsFamily family, String step) {
-        var folder = FamilyDirectory.shipped(family.name());
+        var directory = FamilyDirectory.shipped(family.name());
         return Stream.of(DATA, FUNCTIONS, step)
-                .flatMap(script -> text(folder, script).stream())
+                .flatMap(script -> text(directory, script).stream())
                 .collect(Collectors.joining("\n"));
     }
 

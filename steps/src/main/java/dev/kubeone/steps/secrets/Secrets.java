@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Resolves secret references to values. */
 public final class Secrets {
     /** Resolves the variables and files of this process, but not sealed values. */
-    public static final Secrets WITHOUT_KEY = new Secrets(null, ofProcess(), null);
+    public static final Secrets WITHOUT_KEY = new Secrets(null, WorkerSources.of(System.getenv(), List.of()), null);
 
     private final @Nullable SealedValues key;
     private final WorkerSources sources;
@@ -24,11 +24,6 @@ public final class Secrets {
         this.key = key;
         this.sources = sources;
         this.memory = memory;
-    }
-
-    /** Like {@link #of}, with the variables and files of this process. */
-    public static Secrets openedWith(SealedValues key) {
-        return of(key, ofProcess());
     }
 
     /** @param key opens {@code sealed:…} references */
@@ -105,10 +100,6 @@ public final class Secrets {
                     "a sealed secret", "this worker has no key", "make the key available to the worker, then retry");
         }
         return key.open(text);
-    }
-
-    private static WorkerSources ofProcess() {
-        return WorkerSources.of(System.getenv(), List.of());
     }
 
     private static OperatorException missing(String what, String why, String next) {

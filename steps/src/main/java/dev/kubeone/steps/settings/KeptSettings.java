@@ -3,6 +3,7 @@ package dev.kubeone.steps.settings;
 import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.KubeletField;
 import dev.kubeone.model.manifest.LoggingConfig;
 import dev.kubeone.model.manifest.PodSettings;
 import dev.kubeone.model.messages.NamedFiles;
@@ -116,7 +117,9 @@ public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig
     private boolean ofKubelet(Setting setting) {
         var wanted = KubeletFileSettings.leaves(KubeletSettings.effective(manifest, host));
         if (setting.kind().equals(Setting.FLAG)) {
-            return wanted.containsKey(KubeletFileSettings.OF_FLAGS.getOrDefault(setting.name(), ""));
+            return KubeletField.ofFlag(setting.name())
+                    .filter(field -> wanted.containsKey(field.name()))
+                    .isPresent();
         }
         var value = wanted.get(setting.name());
         return value != null && (value.toString().equals(setting.value()) || isStated(setting));

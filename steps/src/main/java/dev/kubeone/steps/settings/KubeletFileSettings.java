@@ -1,6 +1,7 @@
 package dev.kubeone.steps.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.model.manifest.KubeletField;
 import dev.kubeone.steps.render.Yaml;
 import java.util.List;
 import java.util.Map;
@@ -9,17 +10,6 @@ import java.util.regex.Pattern;
 
 /** Finds what distinguishes a KubeletConfiguration from kubeadm's default. */
 public final class KubeletFileSettings {
-    /** The fields by the flags that a run removes from kubeadm-flags.env. */
-    public static final Map<String, String> OF_FLAGS = Map.of(
-            "system-reserved", "systemReserved",
-            "kube-reserved", "kubeReserved",
-            "eviction-hard", "evictionHard",
-            "max-pods", "maxPods",
-            "pod-max-pids", "podPidsLimit",
-            "image-gc-high-threshold", "imageGCHighThresholdPercent",
-            "image-gc-low-threshold", "imageGCLowThresholdPercent",
-            "minimum-image-ttl-duration", "imageMinimumGCAge");
-
     /** The sections whose fields count separately. Other mappings have keys that may contain dots. */
     private static final Pattern SECTIONS =
             Pattern.compile("|(authentication|authorization|logging|memorySwap|crashLoopBackOff)(\\..*)?");
@@ -47,14 +37,15 @@ public final class KubeletFileSettings {
                 .toList();
     }
 
-    /** Returns the flags of {@link #OF_FLAGS} in the text of kubeadm-flags.env. */
+    /** Returns the flags of {@link KubeletField#oldFlags} in the text of kubeadm-flags.env. */
     public static List<Setting> ofFlags(String environment) {
         return Pattern.compile("--([a-z-]+)=([^ \"\n]*)")
                 .matcher(environment)
                 .results()
-                .filter(flag -> OF_FLAGS.containsKey(flag.group(1)))
-                .filter(flag -> !USUAL.matcher(OF_FLAGS.get(flag.group(1)) + "=" + flag.group(2))
-                        .matches())
+                .filter(flag -> KubeletField.ofFlag(flag.group(1))
+                        .filter(field ->
+                                !USUAL.matcher(field + "=" + flag.group(2)).matches())
+                        .isPresent())
                 .map(flag -> new Setting(Setting.KUBELET, Setting.FLAG, flag.group(1), flag.group(2)))
                 .toList();
     }

@@ -160,7 +160,8 @@ class ClusterImportTest {
                 "configz/cp-1", "kubeletconfig: {maxPods: 250}",
                 "configz/big", "kubeletconfig: {maxPods: 250}"));
 
-        assertThat(new ImportedKubelets(report, List.of("cp-1", "big"), new Additions()).common())
+        assertThat(ImportedKubelets.read(report, List.of("cp-1", "big"), new Additions())
+                        .common())
                 .map(setting -> setting.name() + "=" + setting.value())
                 .containsExactly("maxPods=250");
     }

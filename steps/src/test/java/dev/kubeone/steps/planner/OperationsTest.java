@@ -1,12 +1,12 @@
 package dev.kubeone.steps.planner;
 
-import dev.kubeone.steps.step.ScriptStep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.Golden;
 import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.step.ScriptStep;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +34,9 @@ class OperationsTest {
     void theMarkerIsWrittenAsItIsAndOnlyOnce(@TempDir Path directory) throws Exception {
         var file = directory.resolve("completed/restore");
         var script = new ProcessBuilder(
-                "bash", "-c", ((ScriptStep) Operations.step("RecordCompletion")).script("").text());
+                "bash",
+                "-c",
+                ((ScriptStep) Operations.step("RecordCompletion")).script("").text());
         script.environment().putAll(Map.of("FILE", file.toString(), "MARKER", "@@HOME@@ $(id)"));
 
         assertThat(script.start().getInputStream())

@@ -70,9 +70,9 @@ class RenderTest {
         assertThat(ControlPlaneFiles.of(manifest, files))
                 .extracting(ControlPlaneFiles.HostFile::path)
                 .containsExactly(
-                        AdmissionConfiguration.FOLDER + "/config.yaml",
-                        AdmissionConfiguration.FOLDER + "/event-rate-limit.yaml",
-                        AdmissionConfiguration.FOLDER + "/pod-node-selector.yaml");
+                        AdmissionConfiguration.DIRECTORY + "/config.yaml",
+                        AdmissionConfiguration.DIRECTORY + "/event-rate-limit.yaml",
+                        AdmissionConfiguration.DIRECTORY + "/pod-node-selector.yaml");
         assertThat(ControlPlaneFiles.of(manifest, files).get(0).content())
                 .contains("kind: AdmissionConfiguration")
                 .contains("path: event-rate-limit.yaml")

@@ -17,19 +17,19 @@ import java.util.Comparator;
 
 /** Runs each rehearsal in a temporary directory, using only simulated hosts. */
 public final class Rehearsals implements RehearseActivities {
-    private final Path folder;
+    private final Path directory;
     private final Secrets secrets;
     private final Components components;
 
     /**
      * Creates the activity.
      *
-     * @param folder the parent of the temporary directories
+     * @param directory the parent of the temporary directories
      * @param secrets resolves secret references; an unresolvable reference also stops a rehearsal
      * @param components renders the objects of components
      */
-    public Rehearsals(Path folder, Secrets secrets, Components components) {
-        this.folder = folder;
+    public Rehearsals(Path directory, Secrets secrets, Components components) {
+        this.directory = directory;
         this.secrets = secrets;
         this.components = components;
     }
@@ -37,7 +37,7 @@ public final class Rehearsals implements RehearseActivities {
     @Override
     @SuppressWarnings("try") // heartbeats are held, not used
     public Rehearsal rehearse(RehearsalOrder order) {
-        var own = newFolder();
+        var own = newDirectory();
         try (var alive = Heartbeats.of(Activity.getExecutionContext(), () -> "rehearsing")) {
             return new RehearsedRun(order, secrets, components, own).rehearsal();
         } catch (OperatorException e) {
@@ -47,21 +47,21 @@ public final class Rehearsals implements RehearseActivities {
         }
     }
 
-    private Path newFolder() {
+    private Path newDirectory() {
         try {
-            return Files.createTempDirectory(Files.createDirectories(folder), "rehearsal-");
+            return Files.createTempDirectory(Files.createDirectories(directory), "rehearsal-");
         } catch (IOException e) {
-            throw new UncheckedIOException("could not create a rehearsal directory in " + folder, e);
+            throw new UncheckedIOException("could not create a rehearsal directory in " + directory, e);
         }
     }
 
-    private static void remove(Path folder) {
-        try (var all = Files.walk(folder)) {
+    private static void remove(Path directory) {
+        try (var all = Files.walk(directory)) {
             for (var path : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(path);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("could not remove the rehearsal directory " + folder, e);
+            throw new UncheckedIOException("could not remove the rehearsal directory " + directory, e);
         }
     }
 }

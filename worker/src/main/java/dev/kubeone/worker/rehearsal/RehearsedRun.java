@@ -52,16 +52,16 @@ final class RehearsedRun {
     private final RehearsalRequest request;
     private final Secrets secrets;
     private final Components components;
-    private final Path folder;
+    private final Path directory;
     private final InitialState beginning;
 
-    /** @param folder the rehearsal's temporary directory */
-    RehearsedRun(RehearsalOrder order, Secrets secrets, Components components, Path folder) {
+    /** @param directory the rehearsal's temporary directory */
+    RehearsedRun(RehearsalOrder order, Secrets secrets, Components components, Path directory) {
         this.order = order;
         this.request = order.request();
         this.secrets = secrets;
         this.components = components;
-        this.folder = folder;
+        this.directory = directory;
         this.beginning = new InitialState(order);
     }
 
@@ -69,7 +69,7 @@ final class RehearsedRun {
         var startsAt = request.startsAtMs() > 0 ? Instant.ofEpochMilli(request.startsAtMs()) : Instant.now();
         makeCluster(startsAt);
         try (var server = RehearsalServer.startingAt(startsAt.toEpochMilli())) {
-            var world = new SimulatedWorld(folder.resolve("simulated"), server, usual());
+            var world = new SimulatedWorld(directory.resolve("simulated"), server, usual());
             hold(world);
             var factory = worker(server, world);
             try {
@@ -91,7 +91,7 @@ final class RehearsedRun {
     private void makeCluster(Instant startsAt) {
         if (beginning.version().isPresent()) {
             var cluster = new StartingCluster(
-                    beginning.installed(), request.run().files(), secrets, components, folder, startsAt);
+                    beginning.installed(), request.run().files(), secrets, components, directory, startsAt);
             cluster.install();
             beginning.moveOn(cluster);
         }
@@ -145,7 +145,7 @@ final class RehearsedRun {
         var services = new StepServices(
                 world.hosts(),
                 world.apis(),
-                StoredSnapshots.in(folder.resolve("snapshots")),
+                StoredSnapshots.in(directory.resolve("snapshots")),
                 secrets,
                 assumedWeb(),
                 components);
@@ -158,7 +158,7 @@ final class RehearsedRun {
                         Notices.NONE),
                 beginning.observed() ? Optional.of(order.facts()) : Optional.empty(),
                 begun);
-        var steps = new StepActivity(services, new RunLogs(folder.resolve("runs")), server);
+        var steps = new StepActivity(services, new RunLogs(directory.resolve("runs")), server);
         return WorkerSetup.newFactory(
                 server.client(),
                 Names.TASK_QUEUE,

@@ -49,7 +49,7 @@ final class StartingCluster {
     private final FileBundle files;
     private final Secrets secrets;
     private final Components components;
-    private final Path folder;
+    private final Path directory;
     private final VirtualTime time;
     private final SimulatedWorld world;
 
@@ -64,15 +64,15 @@ final class StartingCluster {
             FileBundle files,
             Secrets secrets,
             Components components,
-            Path folder,
+            Path directory,
             Instant startsAt) {
         this.manifest = manifest;
         this.files = files;
         this.secrets = secrets;
         this.components = components;
-        this.folder = folder;
+        this.directory = directory;
         this.time = new VirtualTime(startsAt.minus(BEFORE));
-        this.world = new SimulatedWorld(folder.resolve("simulated"), time, JobTimes.OF_MODELS);
+        this.world = new SimulatedWorld(directory.resolve("simulated"), time, JobTimes.OF_MODELS);
     }
 
     /** Returns the manifest with a different Kubernetes version. */
@@ -138,7 +138,7 @@ final class StartingCluster {
         return new StepServices(
                 world.hosts(),
                 world.apis(),
-                StoredSnapshots.in(folder.resolve("snapshots")),
+                StoredSnapshots.in(directory.resolve("snapshots")),
                 secrets,
                 (url, service, api) -> {
                     throw new IllegalStateException("an install step unexpectedly requested " + url);

@@ -60,7 +60,7 @@ class RehearsedRunIT {
     private Path folder;
 
     @Test
-    void anUpgradeIsToldInItsOrderWithItsGates() {
+    void anUpgradeIsShownInItsOrderWithItsGates() {
 
         var rehearsal = rehearse(RunKind.UPGRADE, cluster(), "1.33.13", List.of(), Map.of(), RunOptions.NONE);
 

@@ -1,6 +1,7 @@
 package dev.kubeone.workflows.trust;
 
 import dev.kubeone.model.fleet.FleetRequest;
+import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.workflows.contract.Names;
 import java.util.List;
@@ -58,14 +59,17 @@ record RolloutProof(FleetRequest request, Proof proof) {
         var run = child.input(RunRequest.class);
         Reach.of(run).requireSiteOf(child.taskQueue());
         var signed = request.clusters().contains(new FleetRequest.Cluster(run.manifest(), run.files()))
-                && run.options()
-                        .approving(List.of(), null, List.of())
-                        .equals(request.options().approving(List.of(), null, List.of()));
+                && withoutApproval(run.options()).equals(withoutApproval(request.options()));
         var locked = run.planOnly() ? "" : run.manifest().name();
         if (!signed
                 || (request.planOnly() && !run.planOnly())
                 || !Names.clusterOfWorkflow(workflow).equals(locked)) {
             throw new NotProvenException("the run is not among those of the signed rollout");
         }
+    }
+
+    /** A rollout adds to each run's options what was approved in that cluster's plan, which the signed start cannot contain. */
+    private static RunOptions withoutApproval(RunOptions options) {
+        return options.approving(List.of(), null, List.of());
     }
 }

@@ -213,7 +213,7 @@ class ClusterRunIT {
     }
 
     @Test
-    void theWebUiIsToldHostsStepsAndWhereTheRunStands() {
+    void theWebUiShowsHostsStepsAndProgress() {
         var world = new FakeWorld().wants("Prepare", lane(step("cp-1", "A"), step("cp-1", "B")));
         world.holds("cp-1/B");
         worker(world);

@@ -81,7 +81,7 @@ record ControlPlaneSymptoms(KubernetesClient client) {
     }
 
     /** A candidate that has just started waits for the whole duration of the Lease, however old that is. */
-    private long secondsToWatch(String component) {
+    long secondsToWatch(String component) {
         var pods = client.pods()
                 .inNamespace(ApiNames.SYSTEM)
                 .withLabel("component", component)

@@ -124,7 +124,7 @@ class PodDiagnosisIT {
     }
 
     @Test
-    void aNodeOnWhichNoPodStartsIsToldAndNothingIsLeft() {
+    void aNodeOnWhichNoPodStartsIsReportedAndNothingIsLeft() {
         var objects = new ProbeObjects(client, "kubeone-probe-1");
         try (var probes = objects.start(List.of("w-7"), "x", Duration.ofMillis(200), objects::delete)) {
             assertThat(probes.failed()).containsExactly(Map.entry("w-7", "the kubelet has not reported its status"));

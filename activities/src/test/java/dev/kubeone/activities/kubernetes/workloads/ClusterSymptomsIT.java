@@ -28,40 +28,40 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the diagnosis of leases, nodes, webhooks and stuck objects against a real API server, with simulated reports. */
 @NeedsLab
 class ClusterSymptomsIT {
+    private static final int LEASE_SECONDS = 15;
+
     @TempDir
-    private static Path folder;
+    private Path directory;
 
-    private static LoopbackApiServer server;
-    private static KubernetesClient client;
+    private LoopbackApiServer server;
+    private KubernetesClient client;
 
-    @BeforeAll
-    static void start() throws Exception {
-        server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, folder);
+    @BeforeEach
+    void start() throws Exception {
+        server = new LoopbackApiServer("v" + LoopbackApiServer.RELEASE, directory);
         client = server.client();
     }
 
-    @AfterAll
-    static void stop() throws Exception {
+    @AfterEach
+    void stop() throws Exception {
         client.close();
         server.close();
     }
 
     @Test
-    void aSchedulerThatRenewsNoLeaseIsTold() {
+    void reportsASchedulerThatDoesNotRenewItsLease() {
         assertThat(new ControlPlaneSymptoms(client).all()).isEmpty();
         client.resource(yaml(
                         "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: kube-scheduler, namespace: kube-system},"
@@ -81,6 +81,10 @@ class ClusterSymptomsIT {
                         + " spec: {holderIdentity: cp-1, renewTime: '2020-01-01T00:00:00.000000Z'}}",
                 Lease.class));
         lease.create();
+        var symptoms = new ControlPlaneSymptoms(client);
+        assertThat(symptoms.secondsToWatch("kube-controller-manager"))
+                .as("without a new candidate")
+                .isLessThan(LEASE_SECONDS);
         var pod = client.resource(yaml(
                         "{metadata: {name: restarted, namespace: kube-system, labels: {component: kube-controller-manager}},"
                                 + " spec: {containers: [{name: main, image: x}]}}",
@@ -91,18 +95,20 @@ class ClusterSymptomsIT {
                         + Instant.now() + "'}}}]}",
                 PodStatus.class));
         client.resource(pod).updateStatus();
-        var acquired = CompletableFuture.supplyAsync(
-                () -> lease.edit(held -> held.edit()
-                        .editSpec()
-                        .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
-                        .endSpec()
-                        .build()),
-                CompletableFuture.delayedExecutor(9, TimeUnit.SECONDS));
 
-        var symptoms = new ControlPlaneSymptoms(client).all();
+        assertThat(symptoms.secondsToWatch("kube-controller-manager")).isGreaterThan(LEASE_SECONDS);
 
-        client.resource(acquired.join()).delete();
-        assertThat(symptoms).noneMatch(symptom -> symptom.what().startsWith("kube-controller-manager"));
+        // The new leader's clock is behind, so its Lease stays stale and only the watch shows that it is renewed.
+        var found = CompletableFuture.supplyAsync(symptoms::all);
+        Awaitility.await().until(() -> {
+            lease.edit(held -> held.edit()
+                    .editSpec()
+                    .withRenewTime(held.getSpec().getRenewTime().plusSeconds(2))
+                    .endSpec()
+                    .build());
+            return found.isDone();
+        });
+        assertThat(found.join()).noneMatch(symptom -> symptom.what().startsWith("kube-controller-manager"));
     }
 
     @Test
@@ -143,14 +149,12 @@ class ClusterSymptomsIT {
 
         var unready = new ReadinessReading(client).unreadyPods("recovering").toList();
 
-        node.delete();
-        client.pods().inNamespace("recovering").withGracePeriod(0).delete();
         assertThat(unready)
                 .containsExactly(
                         "pod recovering/crashing on up is not ready", "pod recovering/starting on up is not ready");
     }
 
-    private static void ownedPod(String name, String owner, String node, String status) {
+    private void ownedPod(String name, String owner, String node, String status) {
         var pod = client.resource(yaml(
                         "{metadata: {name: " + name
                                 + ", namespace: recovering, ownerReferences: [{apiVersion: apps/v1, kind: "
@@ -163,7 +167,7 @@ class ClusterSymptomsIT {
     }
 
     @Test
-    void anApiThatNobodyServesIsTold() {
+    void reportsAnUnavailableApiService() {
         client.resource(yaml(
                         "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.gone.example.com},"
                                 + " spec: {group: gone.example.com, version: v1, groupPriorityMinimum: 100,"
@@ -195,13 +199,11 @@ class ClusterSymptomsIT {
                         .singleElement()
                         .asString()
                         .startsWith("APIService v1.gone.example.com is unavailable ("));
-        client.apiServices().withName("v1.gone.example.com").delete();
-        service.delete();
     }
 
     @Test
-    void aWebhookThatChecksItsOwnPodsOnOneNodeIsTold() {
-        var hook = ReportedPods.create(client, "hook", "", "{}");
+    void reportsAWebhookThatChecksItsOwnPodsOnOneNode() {
+        ReportedPods.create(client, "hook", "", "{}");
         client.resource(yaml(
                         "{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, addressType: IPv4,"
                                 + " metadata: {name: hook-1, namespace: default, labels: {kubernetes.io/service-name: hook}},"
@@ -216,12 +218,9 @@ class ClusterSymptomsIT {
                 .containsExactly(
                         "webhook hook.example.com of ValidatingWebhookConfiguration hook (service default/hook)"
                                 + " on node w-1");
-
-        client.admissionRegistration().v1().validatingWebhookConfigurations().delete();
-        client.resource(hook).delete();
     }
 
-    private static void webhook(String name, String pods) {
+    private void webhook(String name, String pods) {
         client.resource(yaml(
                         "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: "
                                 + name + "}, webhooks: [{name: " + name
@@ -234,7 +233,7 @@ class ClusterSymptomsIT {
     }
 
     @Test
-    void aNamespaceThatCannotGoIsTold() {
+    void reportsANamespaceThatIsStuckTerminating() {
         var namespace = client.resource(
                         yaml("{apiVersion: v1, kind: Namespace, metadata: {name: stays}}", Namespace.class))
                 .create();
@@ -273,7 +272,7 @@ class ClusterSymptomsIT {
                         + "}], daemonEndpoints: {kubeletEndpoint: {Port: 1}}}",
                 NodeStatus.class));
         client.resource(newest).updateStatus();
-        List.of("lives", "newest").forEach(ClusterSymptomsIT::replica);
+        List.of("lives", "newest").forEach(this::replica);
         assertThat(new StaleLeases(client, Duration.ofMinutes(7)).beside("lives"))
                 .as("a kubelet that has just died, beside another pod of its ReplicaSet")
                 .containsKey("newest");
@@ -289,7 +288,7 @@ class ClusterSymptomsIT {
                 .orElseThrow();
     }
 
-    private static void replica(String node) {
+    private void replica(String node) {
         client.resource(yaml(
                         "{apiVersion: v1, kind: Pod, metadata: {name: replica-" + node + ", namespace: default,"
                                 + " ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: web-1,"
@@ -299,7 +298,7 @@ class ClusterSymptomsIT {
                 .create();
     }
 
-    private static void node(String name, String spec, Instant renewed) {
+    private void node(String name, String spec, Instant renewed) {
         client.resource(yaml(
                         "{apiVersion: v1, kind: Node, metadata: {name: " + name + "}, spec: {" + spec + "}}",
                         Node.class))

@@ -9,6 +9,7 @@ import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.secrets.SealedValues;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.secrets.WorkerSources;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,17 +23,19 @@ class CloudComponentsTest {
 
     /** Returns a fake key that unseals by stripping the "sealed:" prefix and signs with a hash code. */
     private static Secrets key() {
-        return Secrets.openedWith(new SealedValues() {
-            @Override
-            public Secret open(String reference) {
-                return new Secret(reference.substring("sealed:".length()));
-            }
+        return Secrets.of(
+                new SealedValues() {
+                    @Override
+                    public Secret open(String reference) {
+                        return new Secret(reference.substring("sealed:".length()));
+                    }
 
-            @Override
-            public String code(String text) {
-                return "code-" + text.hashCode();
-            }
-        });
+                    @Override
+                    public String code(String text) {
+                        return "code-" + text.hashCode();
+                    }
+                },
+                WorkerSources.of(Map.of(), List.of()));
     }
 
     private static FileBundle credentials(String json) {

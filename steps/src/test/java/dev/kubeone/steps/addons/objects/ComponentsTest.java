@@ -14,6 +14,7 @@ import dev.kubeone.steps.Example;
 import dev.kubeone.steps.PackedAddons;
 import dev.kubeone.steps.secrets.SealedValues;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.secrets.WorkerSources;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -158,18 +159,20 @@ class ComponentsTest {
                         .digest())
                 .as("sealing once more is no difference")
                 .isEqualTo(planned.digest());
-        var key = Secrets.openedWith(new SealedValues() {
-            @Override
-            public Secret open(String reference) {
-                return new Secret(
-                        new String(Base64.getDecoder().decode(reference.substring(7)), StandardCharsets.UTF_8));
-            }
+        var key = Secrets.of(
+                new SealedValues() {
+                    @Override
+                    public Secret open(String reference) {
+                        return new Secret(
+                                new String(Base64.getDecoder().decode(reference.substring(7)), StandardCharsets.UTF_8));
+                    }
 
-            @Override
-            public String code(String text) {
-                return "";
-            }
-        });
+                    @Override
+                    public String code(String text) {
+                        return "";
+                    }
+                },
+                WorkerSources.of(Map.of(), List.of()));
         assertThat(Example.COMPONENTS
                         .opened(
                                 manifest,

@@ -22,6 +22,7 @@ import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.secrets.CloudCredentials;
 import dev.kubeone.steps.secrets.SealedValues;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.secrets.WorkerSources;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -166,17 +167,19 @@ class ReplacedComponentsTest {
                                 "a.yaml",
                                 "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {v: '{{ .CredentialsCCM.DO_TOKEN }} {{ .CredentialsCCMHash }}'}}"))
                 .withCredentials(Map.of(FileBundle.CLOUD_CONTROLLER, "sealed:credentials"));
-        var secrets = Secrets.openedWith(new SealedValues() {
-            @Override
-            public Secret open(String reference) {
-                return new Secret("{\"DIGITALOCEAN_TOKEN\": \"the-token\"}");
-            }
+        var secrets = Secrets.of(
+                new SealedValues() {
+                    @Override
+                    public Secret open(String reference) {
+                        return new Secret("{\"DIGITALOCEAN_TOKEN\": \"the-token\"}");
+                    }
 
-            @Override
-            public String code(String text) {
-                return "code";
-            }
-        });
+                    @Override
+                    public String code(String text) {
+                        return "code";
+                    }
+                },
+                WorkerSources.of(Map.of(), List.of()));
         var hash = NamedFiles.digest("kubeone-digitaloceanDO_TOKENthe-token");
 
         assertThat(Example.COMPONENTS

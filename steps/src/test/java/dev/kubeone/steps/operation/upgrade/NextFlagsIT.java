@@ -71,8 +71,10 @@ class NextFlagsIT {
                 .view()
                 .to(version);
         var step = new FindVersion();
-        var inputs = new HashMap<>(
-                step.forControlPlane(view, view.controlPlanes().get(0)).orElseThrow().inputs());
+        var inputs =
+                new HashMap<>(step.forControlPlane(view, view.controlPlanes().get(0))
+                        .orElseThrow()
+                        .inputs());
         inputs.put("MIRROR", MirrorReleases.DIRECTORY.getParent().toString());
         return host.command("ctr", CTR).command("curl", "true").tryJob(step.script("binaries"), inputs);
     }

@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /** Converts the kubelet settings of a host group. Resources are strings such as {@code cpu=200m,memory=300Mi}. */
-final class KubeletSettings {
+final class KubeletOutputs {
     private static final Map<String, String> PAIRS = new TreeMap<>(Map.of(
             "system_reserved", "systemReserved",
             "kube_reserved", "kubeReserved",
@@ -25,7 +25,7 @@ final class KubeletSettings {
             "image_minimum_gc_age", "imageMinimumGCAge",
             "image_maximum_gc_age", "imageMaximumGCAge"));
 
-    private KubeletSettings() {}
+    private KubeletOutputs() {}
 
     /** Returns the settings in manifest format. */
     static Optional<Node> of(Node node, YamlPath path, Diagnostics diagnostics) {

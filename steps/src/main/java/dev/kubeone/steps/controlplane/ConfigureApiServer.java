@@ -26,17 +26,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Updates the flags of a running API server, and the files that they reference, to match the manifest. */
+/**
+ * Updates the flags of a running API server, and the files that they reference, to match the manifest. It also does the
+ * host's {@link ConfigureComponents}, because etcd's restart would otherwise stop the API server a second time.
+ */
 public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inputs>, ScriptStep {
     private static final String MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 
+    /** @param components the other components to update, separated by spaces */
     public record Inputs(
             String kubeadmConfig,
             Optional<String> kubernetesVersion,
             ProgramFlags.Inputs flags,
             ControlPlaneFiles.Inputs files,
             Encryption.Inputs encryption,
-            PodPatches.Inputs patches) {}
+            PodPatches.Inputs patches,
+            Optional<String> components) {}
 
     @Override
     public String title() {
@@ -46,27 +51,32 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var differences = differences(view, host);
-        return differences.isEmpty()
-                ? Optional.empty()
-                : Need.of(this, host, differences)
-                        .inputs(new Inputs(
-                                new KubeadmConfig(view).upgrade(host),
-                                Optional.of(host.facts().components().version("kube-apiserver")),
-                                ProgramFlags.of(view.manifest()),
-                                ControlPlaneFiles.inputs(view),
-                                Encryption.inputs(view.manifest()),
-                                PodPatches.inputs(view, host)))
-                        .timeoutSeconds(900)
-                        .attempts(3)
-                        .mayInterrupt()
-                        .planned();
+        if (differences.isEmpty()) {
+            return Optional.empty();
+        }
+        var others = ConfigureComponents.differences(view, host);
+        var all = Stream.concat(differences.stream(), others.values().stream().flatMap(List::stream));
+        return Need.of(this, host, all.toList())
+                .title(others.isEmpty() ? title() : "configure the control plane")
+                .inputs(new Inputs(
+                        new KubeadmConfig(view).upgrade(host),
+                        Optional.of(host.facts().components().version("kube-apiserver")),
+                        ProgramFlags.of(view.manifest()),
+                        ControlPlaneFiles.inputs(view),
+                        Encryption.inputs(view.manifest()),
+                        PodPatches.inputs(view, host),
+                        Optional.of(String.join(" ", others.keySet())).filter(any -> !others.isEmpty())))
+                .timeoutSeconds(others.isEmpty() ? 900 : 2400)
+                .attempts(3)
+                .mayInterrupt()
+                .planned();
     }
 
     /**
      * Returns the reasons to reconfigure the API server. There are none during a pending or unfinished upgrade, which
      * reconfigures it anyway.
      */
-    private static List<Difference> differences(ClusterView view, HostView host) {
+    static List<Difference> differences(ClusterView view, HostView host) {
         var components = host.facts().components();
         if (!host.controlPlane()
                 || !host.member()
@@ -94,17 +104,8 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
 
     @Override
     public Script script(String variant) {
-        return Script.of(getClass())
-                .with(
-                        "kubelet/record.sh",
-                        "encryption/encryption.sh",
-                        "controlplane/api-server.sh",
-                        "kubelet/respawn.sh",
-                        "kubeadm/program-flags.sh",
-                        "kubeadm/render.sh",
-                        "kubeadm/patches.sh",
-                        "files/undo.sh",
-                        "kubelet/static-pods.sh");
+        return ConfigureComponents.withFunctions(Script.of(getClass()))
+                .with("encryption/encryption.sh", "controlplane/api-server.sh");
     }
 
     @Override

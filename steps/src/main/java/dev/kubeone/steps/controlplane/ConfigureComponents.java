@@ -44,14 +44,15 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
     }
 
     /**
-     * Not needed during a pending or unfinished upgrade, which updates the flags anyway. Manual changes are reverted
-     * first.
+     * Not needed during a pending or unfinished upgrade, which updates the flags anyway, or if {@link ConfigureApiServer} is.
+     * Manual changes are reverted first.
      */
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var seen = host.facts().components();
         var differing = differences(view, host);
         return differing.isEmpty()
+                        || !ConfigureApiServer.differences(view, host).isEmpty()
                 ? Optional.empty()
                 : Need.of(
                                 this,
@@ -114,14 +115,20 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
 
     @Override
     public Script script(String variant) {
-        return MemberScripts.replacing(Script.of(getClass()))
+        return withFunctions(Script.of(getClass()));
+    }
+
+    /** Adds {@code components.sh} and what it needs. */
+    static Script withFunctions(Script script) {
+        return MemberScripts.replacing(script)
                 .with(
                         "kubeadm/render.sh",
                         "pki/bundle.sh",
                         "controlplane/health.sh",
                         "kubeadm/program-flags.sh",
                         "kubeadm/patches.sh",
-                        "kubelet/respawn.sh");
+                        "kubelet/respawn.sh",
+                        "controlplane/components.sh");
     }
 
     @Override

@@ -45,6 +45,8 @@ return_withdrawn() {
   rm -rf "$withdrawn_rule" "$withdrawn"
 }
 
+is_withdrawn() { [[ -e $withdrawn/$1.yaml ]]; }
+
 withdraw_api_server() { withdraw kube-apiserver; }
 
 return_api_server() {

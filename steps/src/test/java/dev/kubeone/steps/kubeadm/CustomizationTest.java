@@ -149,6 +149,27 @@ class CustomizationTest {
     }
 
     @Test
+    void allChangedPodsOfAHostShareOneStep() {
+        runCurrentManifest();
+        var first = cluster.view().controlPlanes().get(0).facts();
+        var flags = new HashMap<>(first.components().flags());
+        flags.put(ComponentFlags.ETCD, Map.of("quota-backend-bytes", "1"));
+        flags.put(ComponentFlags.SCHEDULER, Map.of("profiling", "true"));
+        var seen = first.components().toBuilder().flags(flags).apiServerFlags(Map.of("profiling", "true"));
+        cluster.put(first.toBuilder().components(seen.build()).build());
+
+        assertThat(cluster.plan(RunKind.RECONCILE)
+                        .steps()
+                        .filter(step -> step.name().matches("Configure(ApiServer|Components)|ProtectEtcd")))
+                .singleElement()
+                .satisfies(step -> {
+                    assertThat(step.id()).isEqualTo("cp-1/ConfigureApiServer");
+                    assertThat(step.inputs()).containsEntry("COMPONENTS", "etcd kube-scheduler");
+                    assertThat(step.reason()).contains("kube-apiserver's flag", "etcd's flag", "kube-scheduler's flag");
+                });
+    }
+
+    @Test
     void etcdGetsItsCorruptionChecksOnlyWhileEveryControlPlaneResponds() {
         runCurrentManifest();
         var first = cluster.view().controlPlanes().get(0).facts();

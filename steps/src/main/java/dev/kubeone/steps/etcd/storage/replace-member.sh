@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
-# Purpose: a function that restarts this host's etcd member with another manifest, while its API server is out of service.
+# Purpose: functions that restart this host's etcd member with another manifest, while its API server is out of service.
 # Inputs:  none
 # Effect:  none by itself
 # shellcheck disable=SC2154 # of controlplane/out-of-service.sh
 
 member_serves() { ask_etcd '/health?exclude=NOSPACE' -f; }
 
-# replace_member <manifest>: restores the previous manifest and fails unless the member returns with its data.
-replace_member() {
+# restart_member <manifest>: restores the previous manifest and fails unless the member returns with its data. After a restart,
+# the API server is still withdrawn.
+restart_member() {
   local manifest=/etc/kubernetes/manifests/etcd.yaml why
   if cmp -s "$1" "$manifest"; then return 0; fi
   before_member_restart "$1"
@@ -29,6 +30,11 @@ replace_member() {
     fail --decision "etcd's previous configuration was restored, because with the new one $why" \
       "check its log in /var/log/pods on the host and controlPlaneComponents.etcd in the manifest, cancel this run, then run kubeone-client apply"
   fi
-  return_api_server
   changed "etcd configured"
+}
+
+# replace_member <manifest>: the same, and the API server returns.
+replace_member() {
+  restart_member "$1"
+  if is_withdrawn kube-apiserver; then return_api_server; fi
 }

@@ -34,7 +34,7 @@ final class ActivityProgress implements Progress {
     private volatile String longWait = "";
 
     ActivityProgress(RunLogs.Log log, StepTime time) {
-        this(log, time, new StepDiagnosis(List::of, false, time));
+        this(log, time, new StepDiagnosis(List::of, false, false, time));
     }
 
     ActivityProgress(RunLogs.Log log, StepTime time, StepDiagnosis diagnosis) {

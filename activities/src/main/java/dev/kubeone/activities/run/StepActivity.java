@@ -53,7 +53,10 @@ public final class StepActivity implements DynamicActivity {
         try (var log = logs.open(input)) {
             var onHost = !input.step().host().equals(PlannedStep.CLUSTER);
             var diagnosis = new StepDiagnosis(
-                    () -> onHost ? faults(input.target(), log) : List.of(), needingNode.contains(type), time);
+                    () -> onHost ? faults(input.target(), log) : List.of(),
+                    needingNode.contains(type),
+                    input.step().mayInterrupt(),
+                    time);
             var progress = new ActivityProgress(log, time, diagnosis);
             log.line("attempt " + execution.getInfo().getAttempt() + " of "
                     + input.step().title());

@@ -18,6 +18,9 @@ final class StepDiagnosis {
     /** Most waits on a healthy host are shorter. */
     private static final Duration FIRST_AFTER = Duration.ofSeconds(15);
 
+    /** The processes that a step restarts are back within this time on a healthy host. */
+    private static final Duration RESTART_TAKES = Duration.ofMinutes(2);
+
     private static final Duration INTERVAL = Duration.ofSeconds(20);
 
     /** Each attempt to observe a host that is down delays the step by a timeout. */
@@ -28,15 +31,20 @@ final class StepDiagnosis {
     private final Supplier<List<Fault>> observer;
     private final boolean needsNode;
     private final StepTime time;
+    private final Instant overdueAt;
     private volatile Instant observedAt = Instant.MIN;
     private volatile List<Fault> faults = List.of();
     private CompletableFuture<?> background = CompletableFuture.completedFuture(null);
 
-    /** @param needsNode see {@link dev.kubeone.steps.step.Step#needsNode} */
-    StepDiagnosis(Supplier<List<Fault>> observer, boolean needsNode, StepTime time) {
+    /**
+     * @param needsNode see {@link dev.kubeone.steps.step.Step#needsNode}
+     * @param interrupts whether the step itself stops services on the host
+     */
+    StepDiagnosis(Supplier<List<Fault>> observer, boolean needsNode, boolean interrupts, StepTime time) {
         this.observer = observer;
         this.needsNode = needsNode;
         this.time = time;
+        this.overdueAt = interrupts ? time.now().plus(RESTART_TAKES) : Instant.MIN;
     }
 
     List<Fault> current() {
@@ -48,7 +56,7 @@ final class StepDiagnosis {
         if (time.now().isBefore(began.plus(FIRST_AFTER))) {
             return List.of();
         }
-        return notOlderThan(interval());
+        return unexpected(notOlderThan(interval()));
     }
 
     /** For a thread that follows a job, which must keep sending heartbeats to the host. */
@@ -64,7 +72,15 @@ final class StepDiagnosis {
     }
 
     List<Fault> latest() {
-        return faults;
+        return unexpected(faults);
+    }
+
+    /** A fault that may pass by itself is part of a restart until that is overdue. */
+    private List<Fault> unexpected(List<Fault> found) {
+        var overdue = !time.now().isBefore(overdueAt);
+        return found.stream()
+                .filter(fault -> overdue || fault.kind() == Fault.Kind.FATAL)
+                .toList();
     }
 
     private Duration interval() {

@@ -43,6 +43,17 @@ class StepDiagnosisTest {
     }
 
     @Test
+    void aStepThatRestartsSomethingReportsItAsStoppedOnlyWhenItIsOverdue() {
+        var stopped = Fault.of("pod", new Problem("kube-apiserver is not running", "read its log"));
+        var restart = new StepDiagnosis(() -> List.of(stopped, DISABLED), false, true, time);
+
+        assertThat(waitFor(60, restart)).endsWith("Pending; found on the host: kubelet is disabled");
+        assertThat(restart.latest()).containsExactly(DISABLED);
+        assertThat(restart.explained(FAILED).why()).contains("kube-apiserver is not running");
+        assertThat(waitFor(70, restart)).contains("kube-apiserver is not running");
+    }
+
+    @Test
     void aFatalFaultEndsOnlyAWaitThatNeedsTheNode() {
         assertThatThrownBy(() -> waitFor(60, diagnosis(DISABLED, true)))
                 .hasMessage("wait for a pod: Pending; found on the host: kubelet is disabled → enable it; then retry")
@@ -102,6 +113,7 @@ class StepDiagnosisTest {
                     return List.of(fault);
                 },
                 needsNode,
+                false,
                 time);
     }
 

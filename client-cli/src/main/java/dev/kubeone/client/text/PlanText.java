@@ -65,7 +65,7 @@ public final class PlanText {
         if (resets() && plan.steps().findAny().isPresent()) {
             lines.addAll(ResetText.lines(plan, ink));
         }
-        lines.addAll(FindingText.lines(plan.findings(), ink));
+        lines.addAll(FindingText.lines(plan.findings(), ink, all));
         lines.addAll(memberChanges());
         lines.addAll(batches());
         lines.addAll(warnings());

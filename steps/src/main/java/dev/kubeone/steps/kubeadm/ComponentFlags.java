@@ -35,7 +35,7 @@ public final class ComponentFlags {
     /** kubeadm's defaults for commonly customized flags. */
     private static final Map<String, Map<String, String>> USUAL = Map.of(
             API_SERVER,
-            Map.of("enable-admission-plugins", ComponentArguments.NODE_RESTRICTION),
+            Map.of(ListFlags.ENABLED_PLUGINS, ComponentArguments.NODE_RESTRICTION),
             CONTROLLER_MANAGER,
             Map.of(
                     "bind-address",
@@ -122,7 +122,8 @@ public final class ComponentFlags {
             var should = wanted.get(name);
             // Some kubeadm releases omit flags that have the component's default value.
             if (!Objects.equals(is, should) && !(is == null && Objects.equals(should, usual.get(name)))) {
-                differences.add(Difference.of(part + "'s flag " + name, shown(is), shown(should)));
+                differences.add(ListFlags.change(part, name, Objects.toString(is, ""), Objects.toString(should, ""))
+                        .orElseGet(() -> Difference.of(part + "'s flag " + name, shown(is), shown(should))));
             }
         }
         return differences;

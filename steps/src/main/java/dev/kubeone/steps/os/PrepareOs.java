@@ -92,7 +92,7 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
     /** For a host that does not belong to a cluster, returns a single reason instead of listing every difference. */
     private static List<Difference> differences(ClusterView view, HostView host, String proxy) {
         var manifest = view.manifest();
-        if (host.facts().cluster().owner().isEmpty()) {
+        if (host.facts().cluster().owner().isEmpty() && !host.member()) {
             return List.of(Difference.because("the host does not belong to a cluster yet"));
         }
         var files = Stream.of(

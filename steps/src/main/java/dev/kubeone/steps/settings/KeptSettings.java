@@ -13,12 +13,11 @@ import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.kubeadm.ComponentArguments;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.kubeadm.KubeletSettings;
+import dev.kubeone.steps.kubeadm.ListFlags;
 import dev.kubeone.steps.render.Yaml;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,13 +28,6 @@ import java.util.stream.Stream;
  * @param kubeOne whether KubeOne configured the host. Its defaults do not count as the user's settings.
  */
 public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig host, boolean kubeOne) {
-    /** KubeOne names the admission plugins that the API server enables by default. */
-    private static final Pattern DEFAULT_PLUGINS = Pattern.compile("NamespaceLifecycle|LimitRanger|ServiceAccount"
-            + "|TaintNodesByCondition|PodSecurity|Priority|Default(TolerationSeconds|StorageClass|IngressClass)"
-            + "|StorageObjectInUseProtection|PersistentVolumeClaimResize|RuntimeClass|ClusterTrustBundleAttest"
-            + "|Certificate(Approval|Signing|SubjectRestriction)|PodTopologyLabels|NodeDeclaredFeatureValidator"
-            + "|(Mutating|Validating)Admission(Policy|Webhook)|ResourceQuota");
-
     /** KubeOne's defaults, and the mounts for the files of its features, whose paths change. */
     private static final Pattern OF_KUBEONE = Pattern.compile(
             "flag \\S+ ((tls-)?cipher-suites|flex-volume-plugin-dir|node-cidr-mask-size-ipv[46])"
@@ -83,8 +75,11 @@ public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig
             return ComponentArguments.isCorruptionCheck(setting.name(), setting.value());
         }
         if (setting.name().equals("feature-gates")) {
-            return items(wanted.replaceAll("=\\w+", ""))
-                    .containsAll(items(setting.value().replaceAll("=\\w+", "")));
+            return keepsItems(setting.name(), setting.value().replaceAll("=\\w+", ""), wanted.replaceAll("=\\w+", ""));
+        }
+        // A list that the manifest states replaces the running one, so a plugin can go without a word about it.
+        if (setting.name().equals(ListFlags.ENABLED_PLUGINS)) {
+            return keepsItems(setting.name(), setting.value(), wanted);
         }
         var ofFeature = setting.component().equals(ComponentFlags.API_SERVER)
                 && (ApiServerFeatures.wanted(manifest)
@@ -94,13 +89,11 @@ public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig
         return (stated.sets(setting.name()) || ofFeature || onlyIfSet)
                 ? wanted.split(ComponentFlags.THEN, -1).length
                         >= setting.values().size()
-                : items(wanted).containsAll(items(setting.value()));
+                : keepsItems(setting.name(), setting.value(), wanted);
     }
 
-    private static Set<String> items(String list) {
-        return Stream.of(list.split("[,\n]", -1))
-                .filter(DEFAULT_PLUGINS.asMatchPredicate().negate())
-                .collect(Collectors.toSet());
+    private static boolean keepsItems(String flag, String running, String wanted) {
+        return ListFlags.items(flag, wanted).containsAll(ListFlags.items(flag, running));
     }
 
     /** An adoption copies the encryption configuration. Another file or socket in the mount has a flag of its own. */

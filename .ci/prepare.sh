@@ -62,6 +62,7 @@ if runs {Upgrades,Systems,Small}ChainE2E; then lab/lab mirror "$newest_version";
 if runs EverydayChainE2E CaRotationE2E; then lab/lab mirror-component canal || note "the everyday chain uses flannel"; fi
 if runs RescueE2E; then lab/lab mirror "${old_versions[@]}" "${default_versions[@]}" "${between_versions[@]}" "$readme_version" "$newest_version"; fi
 if runs AdoptedChainE2E; then lab/lab mirror-security; fi
+if runs TakeoverE2E && [[ -n ${KUBEONE_ORIGINAL:-} ]]; then lab/lab mirror-kubeone; fi
 if runs AwsDemoE2E; then lab/lab mirror "${between_versions[-1]}" "$readme_version"; fi
 if runs AwsDemoE2E MachinesE2E ClusterApiE2E; then lab/lab mirror-cloud; fi
 if runs ClusterApiE2E; then lab/lab mirror-cluster-api; fi

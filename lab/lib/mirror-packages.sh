@@ -60,8 +60,7 @@ kubernetes_debs() { # <version>
   install -D -m 755 -t "$root/usr/bin" "$binaries/kubeadm"
   mkdir -p "$root/usr/lib/systemd/system/kubelet.service.d"
   cp "$lab/mirror/10-kubeadm.conf" "$root/usr/lib/systemd/system/kubelet.service.d/"
-  # cri-tools is a dependency of the official package; crictl cannot be built here
-  # and kubeadm has not needed it since 1.31.
+  # cri-tools is a dependency of the official package, but kubeadm has not needed it since 1.31.
   make_deb "$folder" kubeadm "$number" "kubelet (>= 1.19.0), kubectl (>= 1.19.0), kubernetes-cni (>= 1.2.0)" "$root"
 
   if [[ ! -s $folder/amd64/kubernetes-cni_${cni}_amd64.deb ]]; then
@@ -76,13 +75,13 @@ kubernetes_debs() { # <version>
 
 # Matches the vendor's package: containerd, its shim and runc, plus a config.toml that disables CRI, which every installer must
 # replace.
-containerd_io() { # <version-revision> <root with usr/bin>
+containerd_io() { # <version-revision> <root with usr/bin> [repository]
   local root=$2
   mkdir -p "$root/etc/containerd" "$root/usr/lib/systemd/system" "$root/DEBIAN"
   echo 'disabled_plugins = ["cri"]' >"$root/etc/containerd/config.toml"
   cp "$lab/mirror/containerd.service" "$root/usr/lib/systemd/system/"
   install -m 755 "$lab/mirror/containerd-postinst.sh" "$root/DEBIAN/postinst"
-  make_deb "$mirror/deb/containerd" containerd.io "$1" "libc6, libseccomp2 (>= 2.5.0)" "$root" \
+  make_deb "${3:-$mirror/deb/containerd}" containerd.io "$1" "libc6, libseccomp2 (>= 2.5.0)" "$root" \
     $'Provides: containerd, runc\nConflicts: containerd, runc\nReplaces: containerd, runc'
 }
 
@@ -115,17 +114,34 @@ containerd_deb() { # <version>
   index_repository "$mirror/deb/containerd"
 }
 
-# What the built-in API endpoint installs from the distribution, with all dependencies.
-distribution_debs() {
-  local folder=$mirror/deb/distribution file
+# Adds packages of this machine's distribution, with all dependencies, and completes the repository.
+distribution_debs() { # <repository> <package…>
+  local folder=$mirror/deb/$1 file
   if [[ -s $folder/InRelease ]]; then return; fi
   mkdir -p "$folder/amd64/partial"
   apt-get -qq -y -o Dir::State::status=/dev/null -o Dir::Cache::archives="$folder/amd64" -o Dir::Cache::pkgcache= \
-    -o APT::Sandbox::User=root --no-install-recommends --download-only install haproxy keepalived >/dev/null
+    -o APT::Sandbox::User=root --no-install-recommends --download-only install "${@:2}" >/dev/null
   rm -rf "$folder"/amd64/{partial,lock}
   # The file server would decode the escaped colon of an epoch.
   for file in "$folder"/amd64/*%3a*; do mv "$file" "${file//%3a/.}"; done
   index_repository "$folder"
+}
+
+# What KubeOne installs in addition. It is a repository of its own, so that other tests do not see these packages.
+kubeone_debs() {
+  local folder=$mirror/deb/kubeone root=$mirror/build/deb-root base=github.com/containerd/containerd version=$kubeone_containerd_version
+  if [[ -s $folder/InRelease ]]; then return; fi
+  use_go
+  GOFLAGS="$GOFLAGS -tags=no_btrfs,no_zfs,no_aufs,no_devmapper" CGO_ENABLED=0 go_build "containerd-$version" "-X $base/version.Version=$version" \
+    "$base@$version" containerd=$base/cmd/containerd containerd-shim-runc-v2=$base/cmd/containerd-shim-runc-v2 ctr=$base/cmd/ctr
+  CGO_ENABLED=0 go_build cri-tools "" "sigs.k8s.io/cri-tools@$cri_tools_version" crictl=sigs.k8s.io/cri-tools/cmd/crictl
+  rm -rf "$root"
+  install -D -m 755 -t "$root/usr/bin" "$mirror/build/containerd-$version"/{containerd,containerd-shim-runc-v2,ctr} "$mirror/build/runc/runc"
+  containerd_io "${version#v}-1" "$root" "$folder"
+  install -D -m 755 -t "$root/usr/bin" "$mirror/build/cri-tools/crictl"
+  make_deb "$folder" cri-tools "${cri_tools_version#v}-1.1" "" "$root"
+  distribution_debs kubeone apparmor-utils lsb-release
+  gpgconf --homedir "$mirror/gnupg" --kill gpg-agent
 }
 
 # The same packages in the layout of the vendor's repository (with dists/ and pool/).

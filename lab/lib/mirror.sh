@@ -10,6 +10,7 @@
 #          mirror.sh cloud               add the parts for the emulated AWS and Hetzner Cloud
 #          mirror.sh systems [VERSION…]  add packages for operating systems other than Debian 12
 #          mirror.sh cluster-api         add the Cluster API controllers
+#          mirror.sh kubeone             add the packages that KubeOne installs
 #          mirror.sh conformance         add the README's version, its conformance suite and the suite's images
 #          mirror.sh servers VERSION…    add only the API server binaries of these versions
 # Inputs:  see settings.sh; LAB_JOBS: parallel compilations (default: all cores);
@@ -54,6 +55,7 @@ mirror=$cache
   machine_controller_version=v1.66.2 machine_controller_source=v1.63.0
   system_manager_version=v1.11.3 system_manager_source=v1.11.0
   cluster_api_version=v1.13.6
+  kubeone_containerd_version=v1.7.32 cri_tools_version=v1.34.0
   moto_version=5.2.7
   # etcd servers match the version in kubeadm's image tag. Not every version of the tools is available as a module, so a newer
   # patch of the same minor version is used.
@@ -81,7 +83,7 @@ build() {
   part "containerd.io with Debian's binaries" debian_containerd_deb
   for version in "${containerd_versions[@]}"; do part "containerd.io $version" containerd_deb "$version"; done
   part "containerd.io in the vendor's layout" vendor_layout debian "$suite"
-  part "keepalived and haproxy" distribution_debs
+  part "keepalived and haproxy" distribution_debs distribution haproxy keepalived
   part "files at well-known URLs" well_known_files
   part "registry binary" registry_program
   part "Debian base image" base_image
@@ -191,10 +193,11 @@ case ${1:-} in
   aws) locked mirror aws ;;
   cloud) locked mirror cloud ;;
   cluster-api) locked mirror controllers ;;
+  kubeone) locked mirror part "packages for KubeOne" kubeone_debs ;;
   conformance) locked mirror conformance ;;
   servers) locked mirror servers ;;
   *)
-    sed -n '5,14p' "$0" >&2
+    sed -n '5,15p' "$0" >&2
     exit 2
     ;;
 esac

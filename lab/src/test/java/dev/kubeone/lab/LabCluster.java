@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Real hosts, a Temporal server and a worker that are dedicated to one test. The server is a process with a database
@@ -163,6 +164,14 @@ public final class LabCluster implements AutoCloseable {
         var command = new ArrayList<>(List.of(binary("client")));
         command.addAll(arguments);
         return Program.start(environment, command);
+    }
+
+    /** Starts the {@code kubeone} launcher in {@link #folder()}, where it writes its files. */
+    public Program startLauncher(String... arguments) {
+        var launcher = Stream.of(
+                "env", "-C", folder.toString(), binaries.resolve("kubeone").toString());
+        return Program.start(
+                environment, Stream.concat(launcher, Stream.of(arguments)).toList());
     }
 
     public Ended client(String... arguments) {

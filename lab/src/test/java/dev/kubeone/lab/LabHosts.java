@@ -147,11 +147,16 @@ public final class LabHosts implements AutoCloseable {
     }
 
     public void addDistributionSource(String host) {
+        addSource(host, "distribution");
+    }
+
+    /** @param repository one of the mirror's own, such as "distribution" */
+    void addSource(String host, String repository) {
         onHost(host, """
                 set -e
-                curl -fsS https://pkgs.k8s.io/distribution/Release.key -o /etc/apt/trusted.gpg.d/distribution.asc
-                echo 'deb https://pkgs.k8s.io/distribution/ /' >/etc/apt/sources.list.d/distribution.list
-                """);
+                curl -fsS https://pkgs.k8s.io/%1$s/Release.key -o /etc/apt/trusted.gpg.d/%1$s.asc
+                echo 'deb https://pkgs.k8s.io/%1$s/ /' >/etc/apt/sources.list.d/%1$s.list
+                """.formatted(repository));
     }
 
     /** Runs a shell command on a host as root and returns its output. */

@@ -53,8 +53,12 @@ class ChainsTest {
     @Test
     void everyScenarioIsInExactlyOneChain() throws IOException {
         var nightly = CHAINS.stream().flatMap(chain -> chain.scenarios().stream());
-        var release =
-                Stream.concat(new CaRotationE2E().scenarios().stream().skip(1), new RescueE2E().scenarios().stream());
+        // The other scenarios of these classes are from the nightly chains.
+        var release = Stream.of(
+                        new CaRotationE2E().scenarios().stream().skip(1),
+                        new RescueE2E().scenarios().stream(),
+                        new TakeoverE2E().scenarios().stream().limit(3))
+                .flatMap(own -> own);
 
         assertThat(Stream.concat(nightly, release).map(Scenario::name))
                 .containsExactlyInAnyOrderElementsOf(

@@ -1,0 +1,19 @@
+package dev.kubeone.lab.chain;
+
+import dev.kubeone.lab.UpgradedCluster;
+
+/** The next release keeps what KubeOne's manifest has set up. */
+final class UpgradeTakenOver extends Scenario {
+    @Override
+    void run() {
+        cluster.version(AdoptedChainE2E.NEXT);
+
+        try (var launcher =
+                lab.startLauncher("apply", "-y", "-m", cluster.manifest().toString())) {
+            System.out.println(finish(launcher).mustSucceed().output());
+        }
+
+        UpgradedCluster.assertEveryHostAt(lab, AdoptedChainE2E.NEXT, cluster.controlPlanes, cluster.workers);
+        KubeOneFeatures.assertKept(this);
+    }
+}

@@ -50,7 +50,7 @@ public interface ApiServerFeature {
     /**
      * A file referenced by the feature's flags.
      *
-     * @param path the path on the host, under {@link #FOLDER}
+     * @param path the path on the host, under {@link #DIRECTORY}
      * @param configures the admission plugin that it configures, or ""
      */
     record HostFile(String path, Content content, String configures) {

@@ -26,12 +26,14 @@ roll_back() {
 
 try_settings
 return_withdrawn
-keep_api_server
+keep_node_ready
 spare_kube_system
 old=$(api_server)
-write_file "$config" 0600 "$KUBEADM_CONFIG" || true
-# If etcd fails, the API server returns with the files that it had.
+# If etcd fails, the API server returns unchanged.
 configure_etcd
+paused=false
+if is_withdrawn kube-apiserver; then paused=true; fi
+keep_api_server "$(last_manifest kube-apiserver)"
 write_api_server_files
 if ! encryption_is_there; then
   # Enable reading first: every API server must have the key before any of them writes encrypted data.
@@ -39,15 +41,12 @@ if ! encryption_is_there; then
 else
   replace_encryption
 fi
+write_file "$config" 0600 "$KUBEADM_CONFIG" || true
 kubeadm init phase control-plane apiserver --config "$config"
 
 restarts=true
-if is_withdrawn kube-apiserver; then
-  return_withdrawn
-elif same_manifest && same_files; then
-  restarts=false
-elif same_manifest; then
-  respawn kube-apiserver
+if ! $paused && same_manifest; then
+  if same_files; then restarts=false; else respawn kube-apiserver; fi
 fi
 if $restarts; then
   await_api_server "$old" || roll_back

@@ -11,6 +11,6 @@ try_settings
 return_withdrawn
 write_file "$config" 0600 "$KUBEADM_CONFIG" || true
 configure_etcd
-if is_withdrawn kube-apiserver; then return_api_server; fi
+if is_withdrawn kube-apiserver; then start_api_server; fi
 configure_controllers
 kubeadm init phase upload-config kubeadm --config "$config" >/dev/null

@@ -8,12 +8,12 @@ api_files=/etc/kubernetes/kubeone
 api_keys=/etc/kubernetes/pki/kubeone/encryption.yaml
 api_before=$KUBEONE_STATE/api-server-before
 
-# keep_api_server: backs up the working configuration until the new one works. Keeps the backup of an interrupted attempt.
+# keep_api_server <its manifest>: backs up the working configuration until the new one works. Keeps the backup of an interrupted attempt.
 keep_api_server() {
   if [[ -d $api_before ]]; then return; fi
   rm -rf "$api_before.new"
   install -d -m 700 "$api_before.new" "$api_files"
-  cp -a "$api_manifest" "$api_before.new/manifest.yaml"
+  cp -a "$1" "$api_before.new/manifest.yaml"
   cp -a "$api_files" "$api_before.new/files"
   if [[ -s $api_keys ]]; then cp -a "$api_keys" "$api_before.new/keys"; fi
   mv "$api_before.new" "$api_before"

@@ -19,11 +19,13 @@ try_settings() {
   try_program_flags
 }
 
-# configure_etcd: if the member restarts, the API server is left withdrawn.
+# configure_etcd: if the member restarts, the other components are left withdrawn.
 configure_etcd() {
   local rendered=$KUBEONE_STATE/etcd-manifest
   if [[ " ${COMPONENTS:-} " != *" etcd "* ]]; then return 0; fi
-  render_phase "$config" "$rendered" etcd local
+  install -d -m 700 "$rendered"
+  printf '%s' "$KUBEADM_CONFIG" >"$rendered/kubeadm.conf"
+  render_phase "$rendered/kubeadm.conf" "$rendered" etcd local
   keep_newer_etcd "$rendered/etcd.yaml"
   restart_member "$rendered/etcd.yaml"
   record_anew /etc/kubernetes/manifests/etcd.yaml
@@ -43,7 +45,7 @@ replace_controller() {
   local before=$KUBEONE_STATE/$1-before.yaml
   if [[ ! -e $before ]]; then
     processes_of "$1" | head -1 >"$before.pid" || true
-    cp -p "/etc/kubernetes/manifests/$1.yaml" "$before.new"
+    cp -p "$(last_manifest "$1")" "$before.new"
     mv "$before.new" "$before"
   fi
   kubeadm init phase control-plane "${1#kube-}" --config "$config"
@@ -71,10 +73,13 @@ await_controller() {
   rm -f "$before" "$before.pid"
 }
 
-# configure_controllers: they restart together, once the API server runs.
+# configure_controllers: they start together, once the API server runs.
 configure_controllers() {
   local component failures=''
-  for component in "${controllers[@]}"; do replace_controller "$component"; done
+  for component in kube-controller-manager kube-scheduler; do
+    if [[ " ${controllers[*]} " == *" $component "* ]]; then replace_controller "$component"; else return_pods "$component"; fi
+  done
+  return_withdrawn
   for component in "${controllers[@]}"; do await_controller "$component"; done
   if [[ -n $failures ]]; then
     fail --decision "$failures" \

@@ -59,6 +59,7 @@ public final class InstallKeys implements Step<InstallKeys.Inputs>, ScriptStep {
                         "etcd/leadership.sh",
                         "kubelet/respawn.sh",
                         "pki/user-pods.sh",
+                        "controlplane/heartbeats.sh",
                         "controlplane/restart.sh");
     }
 

@@ -77,7 +77,9 @@ class RestartComponentsTest {
 
     private List<String> run(String commands) {
         return new ScratchHost(root)
-                .commands(Script.file("controlplane/restart.sh").text() + "\ncd '" + root + "'\n" + HOST + commands)
+                .commands(Script.file("controlplane/restart.sh")
+                                .with("controlplane/heartbeats.sh")
+                                .text() + "\ncd '" + root + "'\n" + HOST + commands)
                 .lines()
                 .toList();
     }

@@ -10,6 +10,7 @@ public final class MemberScripts {
     public static Script checking(Script script) {
         return script.with("access/api-server-files.sh", "etcd/etcd.sh", "etcd/leadership.sh", "packages/pull.sh")
                 .with("kubelet/static-pods.sh", "controlplane/out-of-service.sh", "files/undo.sh")
+                .with("controlplane/heartbeats.sh", "controlplane/pause.sh")
                 .with("etcd/storage/directory.sh", "etcd/storage/member.sh");
     }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: functions that restart this host's etcd member with another manifest, while its API server is out of service.
+# Purpose: functions that restart this host's etcd member with another manifest, while the rest of its control plane is out of service.
 # Inputs:  none
 # Effect:  none by itself
 # shellcheck disable=SC2154 # of controlplane/out-of-service.sh
@@ -7,14 +7,12 @@
 member_serves() { ask_etcd '/health?exclude=NOSPACE' -f; }
 
 # restart_member <manifest>: restores the previous manifest and fails unless the member returns with its data. After a restart,
-# the API server is still withdrawn.
+# the other components are still withdrawn.
 restart_member() {
   local manifest=/etc/kubernetes/manifests/etcd.yaml why
   if cmp -s "$1" "$manifest"; then return 0; fi
   before_member_restart "$1"
-  withdraw_api_server
-  hand_over_leadership
-  withdraw etcd
+  pause_control_plane
   install_pod etcd "$1"
   if wait_until 150 "etcd with its new manifest" member_serves; then
     why=$(member_lost_data)
@@ -33,8 +31,9 @@ restart_member() {
   changed "etcd configured"
 }
 
-# replace_member <manifest>: the same, and the API server returns.
+# replace_member <manifest>: the same, and they return.
 replace_member() {
+  if cmp -s "$1" /etc/kubernetes/manifests/etcd.yaml; then return 0; fi
   restart_member "$1"
-  if is_withdrawn kube-apiserver; then return_api_server; fi
+  return_api_server
 }

@@ -13,17 +13,6 @@ place() {
   for component in "${@:2}"; do install_pod "$component" "$1/$component.yaml"; done
 }
 
-# no_sandbox <component…>: whether the kubelet has stopped the pods. A sandbox is the last part of a pod that stops.
-no_sandbox() {
-  local component id tasks
-  tasks=$(ctr -n k8s.io tasks list -q) || return 1
-  for component in "$@"; do
-    for id in $(ctr -n k8s.io containers list -q "labels.\"io.kubernetes.pod.name\"==\"$component-$own_node\",labels.\"io.kubernetes.pod.namespace\"==kube-system"); do
-      if [[ $tasks == *"$id"* ]]; then return 1; fi
-    done
-  done
-}
-
 # force_stop <component…>: a kubelet that has not reached an API server since its start ignores the removal of a manifest, for example
 # after a reboot. It neither stops the pod nor starts its successor, until it is restarted.
 force_stop() {

@@ -65,7 +65,8 @@ final class StepFailure {
 
     private static String message(Throwable cause) {
         if (cause instanceof ApplicationFailure application) {
-            return application.getOriginalMessage() == null ? application.getType() : application.getOriginalMessage();
+            var message = application.getOriginalMessage();
+            return message == null || message.isEmpty() ? application.getType() : message;
         }
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }

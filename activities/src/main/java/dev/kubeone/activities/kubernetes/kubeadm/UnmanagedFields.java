@@ -3,7 +3,6 @@ package dev.kubeone.activities.kubernetes.kubeadm;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.activities.kubernetes.api.ApiNames;
 import dev.kubeone.activities.kubernetes.objects.FieldOwners;
@@ -40,13 +39,12 @@ final class UnmanagedFields {
         var kubeadm = sets(entries.stream()
                 .filter(entry -> entry.getManager().equals("kubeadm"))
                 .toList());
-        var found = JSON.createObjectNode();
-        for (var set : sets(entries.stream()
-                .filter(entry -> !NOT_OTHERS.contains(entry.getManager()))
-                .toList())) {
-            below(set, tree, kubeadm).ifPresent(each -> merge(found, (ObjectNode) each));
-        }
-        if (found.isEmpty()) {
+        var ofOthers = JSON.createObjectNode();
+        sets(entries.stream()
+                        .filter(entry -> !NOT_OTHERS.contains(entry.getManager()))
+                        .toList())
+                .forEach(set -> unite(ofOthers, set));
+        if (ofOthers.isEmpty() || !(below(ofOthers, tree, kubeadm).orElse(null) instanceof ObjectNode found)) {
             return Optional.empty();
         }
         found.set("apiVersion", tree.get("apiVersion"));
@@ -126,28 +124,8 @@ final class UnmanagedFields {
         }
     }
 
-    /** Several managers may have changed the same container. */
-    private static void merge(ObjectNode into, ObjectNode more) {
-        more.properties().forEach(field -> {
-            var is = into.get(field.getKey());
-            if (is instanceof ObjectNode object && field.getValue() instanceof ObjectNode other) {
-                merge(object, other);
-            } else if (is instanceof ArrayNode list && field.getValue() instanceof ArrayNode others) {
-                merge(list, others);
-            } else {
-                into.set(field.getKey(), field.getValue());
-            }
-        });
-    }
-
-    private static void merge(ArrayNode into, ArrayNode more) {
-        for (var element : more) {
-            var same = element.has("name")
-                    ? into.valueStream()
-                            .filter(each -> each.path("name").equals(element.get("name")))
-                            .findFirst()
-                    : Optional.<JsonNode>empty();
-            same.ifPresentOrElse(each -> merge((ObjectNode) each, (ObjectNode) element), () -> into.add(element));
-        }
+    /** Several managers may own the same field, or fields of the same container. */
+    private static void unite(ObjectNode into, JsonNode set) {
+        set.properties().forEach(field -> unite(into.withObjectProperty(field.getKey()), field.getValue()));
     }
 }

@@ -86,4 +86,22 @@ class UnmanagedFieldsTest {
         assertThat(changed(COREDNS.replaceAll("manager: kubectl.*", "manager: kubeadm")))
                 .isEmpty();
     }
+
+    @Test
+    void aListThatTwoManagersOwnIsKeptOnce() {
+        var text = """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata:
+                  name: coredns
+                  namespace: kube-system
+                  managedFields:
+                    - {manager: kubectl, fieldsV1: {"f:spec": {"f:template": {"f:spec": {"f:tolerations": {}}}}}}
+                    - {manager: other, fieldsV1: {"f:spec": {"f:template": {"f:spec": {"f:tolerations": {}}}}}}
+                spec: {template: {spec: {tolerations: [{key: a}, {key: b}]}}}
+                """;
+
+        assertThat(changed(text).orElseThrow().at("/spec/template/spec/tolerations"))
+                .hasToString("[{\"key\":\"a\"},{\"key\":\"b\"}]");
+    }
 }

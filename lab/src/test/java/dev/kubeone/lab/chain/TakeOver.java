@@ -27,7 +27,7 @@ final class TakeOver extends Scenario {
             var output = finish(launcher).mustSucceed().output();
             System.out.println("$ kubeone apply\n" + output + "  " + probe.summary());
             assertThat(probe.failed()).isEmpty();
-            assertThat(output).doesNotContain("found on the host");
+            assertThat(output).doesNotContain("found on the host", "soon after the adoption");
         }
 
         for (var host : cluster.controlPlanes) {

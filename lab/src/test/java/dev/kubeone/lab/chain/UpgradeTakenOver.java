@@ -1,5 +1,7 @@
 package dev.kubeone.lab.chain;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kubeone.lab.UpgradedCluster;
 
 /** The next release keeps what KubeOne's manifest has set up. */
@@ -10,7 +12,9 @@ final class UpgradeTakenOver extends Scenario {
 
         try (var launcher =
                 lab.startLauncher("apply", "-y", "-m", cluster.manifest().toString())) {
-            System.out.println(finish(launcher).mustSucceed().output());
+            var output = finish(launcher).mustSucceed().output();
+            System.out.println(output);
+            assertThat(output).doesNotContain("ipher", "found on the host");
         }
 
         UpgradedCluster.assertEveryHostAt(lab, AdoptedChainE2E.NEXT, cluster.controlPlanes, cluster.workers);

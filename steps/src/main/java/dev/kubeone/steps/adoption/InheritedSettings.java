@@ -3,6 +3,7 @@ package dev.kubeone.steps.adoption;
 import static dev.kubeone.steps.adoption.AdoptionCheck.ADOPTION;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -39,9 +40,10 @@ final class InheritedSettings implements Guard {
         var next = KubernetesReleases.bundled().isUpgradeOnly(view.version())
                 ? "upgrade the cluster"
                 : "run kubeone-client apply";
+        var sameRun = view.options(RunKind.ApplyOptions.class).adoptKubeOne() && Ownership.isKubeOnes(view);
         view.controlPlanes().stream()
-                .filter(host ->
-                        ComponentFlags.etcdCouldFoundCluster(host.facts().components()))
+                .filter(host -> !sameRun
+                        && ComponentFlags.etcdCouldFoundCluster(host.facts().components()))
                 .forEach(host -> warnings.add(host.name()
                         + ": etcd would found an empty cluster if its data were missing, until a run restarts it; "
                         + next + " soon after the adoption"));

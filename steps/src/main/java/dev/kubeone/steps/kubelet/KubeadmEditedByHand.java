@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubelet;
 
+import dev.kubeone.steps.adoption.AdoptionCheck;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -16,6 +17,11 @@ public final class KubeadmEditedByHand implements Guard {
             return List.of();
         }
         lost.removeAll(new KubeadmConfig(view).settings());
+        // The adoption has warned about KubeOne's defaults, which the hosts' drop-in files have replaced since.
+        if (view.hosts().stream()
+                .anyMatch(host -> AdoptionCheck.ADOPTION.of(host).fromKubeOne())) {
+            lost.removeIf(setting -> setting.startsWith("kubelet.tlsCipherSuites:"));
+        }
         // The drop-in files have these.
         view.manifest().hosts().stream()
                 .flatMap(host -> host.kubelet().orElse(view.manifest().kubeletConfig()).extraConfig().keySet().stream())

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LostSettingsTest {
     private static final String API_SERVER = """
@@ -76,6 +78,22 @@ class LostSettingsTest {
         inherit();
 
         assertThat(cluster.with(KEEPS).plan(RunKind.APPLY).blockers()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'NodeRestriction,AlwaysPullImages', false", "NodeRestriction, true"})
+    void aStatedListOfAdmissionPluginsBlocksIfOneGoes(String stated, boolean blocks) {
+        var pod =
+                "spec: {containers: [{name: kube-apiserver, command: ['--enable-admission-plugins=PodSecurity,AlwaysPullImages']}]}";
+        cluster.report("cp-1", ADOPTION, Map.of("kube-apiserver", pod));
+
+        var plan = cluster.with(
+                        "controlPlaneComponents: {apiServer: {flags: {enable-admission-plugins: '" + stated + "'}}}\n")
+                .plan(RunKind.APPLY);
+
+        assertThat(ObservedCluster.blockers(plan))
+                .hasSize(blocks ? 1 : 0)
+                .allMatch(why -> why.contains("AlwaysPullImages"));
     }
 
     @Test

@@ -57,7 +57,10 @@ class ChainsTest {
         var release = Stream.of(
                         new CaRotationE2E().scenarios().stream().skip(1),
                         new RescueE2E().scenarios().stream(),
-                        new TakeoverE2E().scenarios().stream().limit(3))
+                        new TakeoverE2E()
+                                .scenarios().stream()
+                                        .filter(scenario ->
+                                                !scenario.name().matches("RotateEncryptionKey|ExportBackup")))
                 .flatMap(own -> own);
 
         assertThat(Stream.concat(nightly, release).map(Scenario::name))

@@ -26,7 +26,8 @@ class TakeoverE2E extends Chain {
                 new TakeOver(),
                 new UpgradeTakenOver(),
                 new RotateEncryptionKey(),
-                new ExportBackup());
+                new ExportBackup(),
+                new RejectControlPlaneSettings());
     }
 
     @Override

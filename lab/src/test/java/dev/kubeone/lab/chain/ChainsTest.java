@@ -59,8 +59,7 @@ class ChainsTest {
                         new RescueE2E().scenarios().stream(),
                         new TakeoverE2E()
                                 .scenarios().stream()
-                                        .filter(scenario ->
-                                                !scenario.name().matches("RotateEncryptionKey|ExportBackup")))
+                                        .filter(scenario -> !scenario.name().equals("RotateEncryptionKey")))
                 .flatMap(own -> own);
 
         assertThat(Stream.concat(nightly, release).map(Scenario::name))

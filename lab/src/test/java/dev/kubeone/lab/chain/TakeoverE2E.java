@@ -26,7 +26,7 @@ class TakeoverE2E extends Chain {
                 new TakeOver(),
                 new UpgradeTakenOver(),
                 new RotateEncryptionKey(),
-                new ExportBackup(),
+                new BackUpTakenOver(),
                 new RejectControlPlaneSettings());
     }
 

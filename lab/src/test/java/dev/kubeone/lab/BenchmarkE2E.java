@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Installs and upgrades three control planes and {@link #WORKERS} worker nodes, alternately with a baseline and with this build.
+ * Installs and upgrades three control planes and {@link Measurements#WORKERS} worker nodes, alternately with a baseline and with this build.
  * Each upgrade runs with ten requests per second through the load balancer and a Deployment that has a disruption
  * budget. Writes one line per figure and round to {@code lab/target/bench.tsv}, from which {@code lab/bench} prints the
  * medians.

@@ -232,7 +232,7 @@ final class KubeOneOfflineTest extends KubeOneCase {
         assertThat(kubeone("-t tf.json config machinedeployments")).isZero();
         assertThat(out()).as("the output has no workers").doesNotContain("kind: MachineDeployment");
         write("tf.json", "{");
-        assertThat(kubeone("-t tf.json config machinedeployments")).isEqualTo(2);
+        assertThat(kubeone("-t tf.json config machinedeployments")).isEqualTo(15);
         assertThat(err()).contains("tf.json");
     }
 

@@ -105,7 +105,7 @@ final class TextsTest {
     void overheadIsWallTimeMinusTheLongestLaneOfEachStage() {
         // 69 s from the first start to the last end; 19.5 s on the slower host, then 47 s on the control plane.
         assertThat(TimeReport.lines(Samples.done(), Samples.plan().stages()))
-                .anyMatch(line -> line.contains("overhead") && line.contains("2.5 s"));
+                .anyMatch(line -> line.startsWith("all stages") && line.endsWith("2.5 s (4%)"));
     }
 
     @Test

@@ -8,7 +8,6 @@
 #          KUBEADM_PATCH_<n>   see kubeadm/patches.sh
 # Effect:  updates files, flags and the kubeadm configuration and restarts the API server; rolls back on failure.
 #          As in an upgrade, a healthy new etcd is kept.
-# shellcheck disable=SC2154 # of components.sh
 
 roll_back() {
   local why answers
@@ -41,7 +40,7 @@ if ! encryption_is_there; then
 else
   replace_encryption
 fi
-write_file "$config" 0600 "$KUBEADM_CONFIG" || true
+write_file "${config:?}" 0600 "$KUBEADM_CONFIG" || true
 kubeadm init phase control-plane apiserver --config "$config"
 
 restarts=true

@@ -4,4 +4,4 @@
 #          MARKER   identifies the operation
 # Effect:  the file contains the marker
 
-write_file "$FILE" 0600 "$MARKER" as-it-is || true
+write_file "${FILE:?}" 0600 "$MARKER" as-it-is || true

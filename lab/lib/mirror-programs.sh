@@ -22,6 +22,14 @@ use_go() {
   export PATH=${go_binary%/*}:$PATH GOFLAGS="${GOFLAGS:-} -p=${LAB_JOBS:-$(nproc)}"
 }
 
+# go_for <image…>: sets up Go if any of the images still needs to be built.
+go_for() {
+  local image
+  for image in "$@"; do
+    if [[ ! -s $(archive_of "$image") ]]; then use_go; fi
+  done
+}
+
 with_sha256() { # <file>: writes only the digest, like the official .sha256 files
   sha256sum "$1" | cut -d' ' -f1 | tr -d '\n' >"$1.sha256"
 }

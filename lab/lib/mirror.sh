@@ -105,14 +105,6 @@ other_systems() {
   gpgconf --homedir "$mirror/gnupg" --kill gpg-agent
 }
 
-# go_for <image…>: sets up Go if any of the images still needs to be built.
-go_for() {
-  local image
-  for image in "$@"; do
-    if [[ ! -s $(archive_of "$image") ]]; then use_go; fi
-  done
-}
-
 aws() {
   go_for "$(aws_controller_image)"
   part "AWS cloud controller manager $aws_controller_source" aws_controller

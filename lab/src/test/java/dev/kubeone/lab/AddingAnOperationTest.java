@@ -51,7 +51,9 @@ class AddingAnOperationTest {
 
     private static Page without(String... files) throws IOException {
         var changed = new HashMap<>(page().changed());
-        changed.keySet().removeIf(path -> Stream.of(files).anyMatch(file -> path.endsWith("/" + file)));
+        // Without edits, a file is still compiled again.
+        changed.replaceAll(
+                (path, edits) -> Stream.of(files).anyMatch(file -> path.endsWith("/" + file)) ? List.of() : edits);
         return new Page(page().added(), changed);
     }
 

@@ -29,26 +29,27 @@ final class AgainstKubeOne {
     private AgainstKubeOne() {}
 
     static void round(int round, SoftAssertions softly) throws IOException {
-        Time theirInstall;
-        Time theirRepeat;
-        try (var hosts = hosts();
-                var cpu = new HostCpu(hosts.names())) {
-            var tool = new Tool(hosts, cpu, OriginalKubeOne::apply);
-            theirInstall = tool.install();
-            theirRepeat = tool.applyAgain();
-            if (round == 1) {
-                theirUpgrade = tool.upgrade("KubeOne", (probe, workload) -> {}).took();
-            }
-        }
+        Time install;
+        Time repeat;
+        Time upgrade;
         try (var cluster = new LabCluster(hosts(), Map.of(), THIS_BUILD);
                 var cpu = new HostCpu(cluster.hosts().names())) {
             var tool = new Tool(cluster.hosts(), cpu, manifest -> apply(cluster, manifest));
-            report("install", tool.install(), theirInstall.took());
-            report("apply", tool.applyAgain(), theirRepeat.took());
-            var upgrade = tool.upgrade("apply", (probe, workload) -> {
+            install = tool.install();
+            repeat = tool.applyAgain();
+            upgrade = tool.upgrade("apply", (probe, workload) -> {
                 softly.assertThat(probe.failed()).isEmpty();
                 softly.assertThat(workload.breaches()).isEmpty();
             });
+        }
+        try (var hosts = hosts();
+                var cpu = new HostCpu(hosts.names())) {
+            var tool = new Tool(hosts, cpu, OriginalKubeOne::apply);
+            report("install", install, tool.install().took());
+            report("apply", repeat, tool.applyAgain().took());
+            if (round == 1) {
+                theirUpgrade = tool.upgrade("KubeOne", (probe, workload) -> {}).took();
+            }
             report("upgrade", upgrade, theirUpgrade);
         }
     }

@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
  * @param name the host's display name in messages
  * @param host the IP address or DNS name
  * @param port the SSH port, or 0 for this machine
- * @param user root, or a user with passwordless sudo
+ * @param user root, or a user who may use sudo
  * @param privateKeyFile the local path of the private key
  * @param passphrase a reference to the key's passphrase: {@code env:NAME} or {@code file:PATH}
  * @param certificateFile the path of the OpenSSH certificate for the key
  * @param hostPublicKey the pinned host key, as an authorized_keys line or its base64; "" to use known_hosts
  * @param agentSocket the path of an SSH agent socket, or {@code env:NAME}
  * @param bastion the jump host, or null
+ * @param sudoPassword a reference like that to the passphrase; "" if sudo needs no password
  */
 public record HostAddress(
         String name,
@@ -26,7 +27,34 @@ public record HostAddress(
         String certificateFile,
         String hostPublicKey,
         String agentSocket,
-        @Nullable HostAddress bastion) {
+        @Nullable HostAddress bastion,
+        String sudoPassword) {
+
+    /** For a user who needs no sudo password. */
+    public HostAddress(
+            String name,
+            String host,
+            int port,
+            String user,
+            String privateKeyFile,
+            String passphrase,
+            String certificateFile,
+            String hostPublicKey,
+            String agentSocket,
+            @Nullable HostAddress bastion) {
+        this(
+                name,
+                host,
+                port,
+                user,
+                privateKeyFile,
+                passphrase,
+                certificateFile,
+                hostPublicKey,
+                agentSocket,
+                bastion,
+                "");
+    }
 
     /** Whether this is the machine that the worker runs on, which is used without SSH. */
     public boolean local() {

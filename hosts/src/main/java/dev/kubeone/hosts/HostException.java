@@ -15,7 +15,7 @@ public final class HostException extends RuntimeException {
         AUTHENTICATION_REJECTED,
         /** The host presented an unexpected host key. */
         HOST_KEY_MISMATCH,
-        /** The user is not root and does not have passwordless sudo. */
+        /** The user is not root and cannot use sudo. */
         NO_SUDO,
         /** The command or job timed out. */
         TIMED_OUT,

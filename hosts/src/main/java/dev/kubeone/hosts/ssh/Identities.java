@@ -66,9 +66,6 @@ final class Identities {
 
     private void addFile(HostAddress at, KeyAccess access) {
         requireAllowed(at, access, at.privateKeyFile(), at.certificateFile());
-        if (at.passphrase().startsWith("env:") || at.passphrase().startsWith("file:")) {
-            requireAllowed(at, access, at.passphrase());
-        }
         var key = KeyFile.read(at, access);
         methods.add(new AuthPublickey(key));
         if (key.getType() == KeyType.RSA || key.getType() == KeyType.RSA_CERT) {
@@ -78,7 +75,7 @@ final class Identities {
                 + (at.certificateFile().isBlank() ? "" : " and the certificate " + at.certificateFile()));
     }
 
-    private static void requireAllowed(HostAddress at, KeyAccess access, String... sources) {
+    static void requireAllowed(HostAddress at, KeyAccess access, String... sources) {
         Stream.of(sources)
                 .filter(source -> !source.isBlank())
                 .forEach(source -> access.refusal(source).ifPresent(why -> {

@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.util.Optional;
 import net.schmizz.sshj.DefaultConfig;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.Buffer;
@@ -24,7 +25,9 @@ record KeyFile(PrivateKey getPrivate, PublicKey getPublic) implements KeyProvide
     private static final DefaultConfig FORMATS = new DefaultConfig();
 
     static KeyFile read(HostAddress at, KeyAccess access) {
-        var passphrase = PassphraseReference.resolve(at, access);
+        var passphrase = Optional.of(at.passphrase())
+                .filter(reference -> !reference.isBlank())
+                .map(reference -> LoginSecret.PASSPHRASE.resolve(at, reference, access));
         var text = text(at, at.privateKeyFile(), "private key");
         KeyFormat.problem(text, passphrase.isPresent()).ifPresent(problem -> {
             throw Failures.credentials(
@@ -46,8 +49,8 @@ record KeyFile(PrivateKey getPrivate, PublicKey getPublic) implements KeyProvide
                     at,
                     "the private key " + at.privateKeyFile() + " cannot be read: " + Failures.reason(e),
                     passphrase.isPresent()
-                            ? "Check that the passphrase" + PassphraseReference.location(at) + " is correct by running"
-                                    + " `ssh-keygen -y -f " + at.privateKeyFile() + "`."
+                            ? "Check that the passphrase" + LoginSecret.location(at.passphrase())
+                                    + " is correct by running" + " `ssh-keygen -y -f " + at.privateKeyFile() + "`."
                             : "If the key is encrypted, specify its passphrase as env:NAME or file:PATH. Otherwise, check the file"
                                     + " with `ssh-keygen -y -f " + at.privateKeyFile() + "`.",
                     e);

@@ -22,6 +22,9 @@ final class RemoteBash {
     /** Printed before the script runs. Any earlier output comes from the login, such as banners and errors. */
     static final String READY = "kubeone-ready";
 
+    /** Starts the command lines of other users than root. */
+    static final String SUDO = "sudo -n -- ";
+
     private static final Pattern ANOTHER_USER =
             Pattern.compile("Please login as the user \"([a-z_][a-z0-9_-]*)\" rather than the user \"root\"");
 
@@ -50,7 +53,7 @@ final class RemoteBash {
     }
 
     private static String asRoot(HostAddress at) {
-        return at.user().equals("root") ? "" : "sudo -n -- ";
+        return at.user().equals("root") ? "" : SUDO;
     }
 
     /** Diagnoses why the host never printed {@link #READY}. */
@@ -112,8 +115,8 @@ final class RemoteBash {
                 at,
                 "On " + Failures.where(at) + ", user " + at.user() + " cannot become root without a password: \"" + said
                         + "\".",
-                "Give the user passwordless sudo, for example with the line `" + at.user()
-                        + " ALL=(ALL) NOPASSWD:ALL` in /etc/sudoers.d/kubeone, or connect as root.",
+                "Set sudoPassword for the host in the manifest or pass --ask-sudo-password, give the user passwordless sudo with the line `"
+                        + at.user() + " ALL=(ALL) NOPASSWD:ALL` in /etc/sudoers.d/kubeone, or connect as root.",
                 null);
     }
 

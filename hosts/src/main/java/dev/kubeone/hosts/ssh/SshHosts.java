@@ -4,6 +4,7 @@ import dev.kubeone.hosts.FirstContact;
 import dev.kubeone.hosts.HostAddress;
 import dev.kubeone.hosts.HostSession;
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.hosts.KeyAccess;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +24,8 @@ public final class SshHosts implements Hosts {
     private final Map<HostAddress, SshConnection> connections = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newCachedThreadPool(daemons("ssh-hosts-"));
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final Map<HostAddress, Shell> withPassword = new ConcurrentHashMap<>();
+    private final KeyAccess access;
     private final HostKeys keys;
     private final SshDialer dialer;
 
@@ -35,6 +38,7 @@ public final class SshHosts implements Hosts {
 
     /** @param every the interval between checks for idle connections */
     SshHosts(SshOptions options, Duration idle, Duration every) {
+        access = options.keys();
         keys = new HostKeys(options);
         dialer = new SshDialer(options, keys, address -> connection(address).carryingOthers());
         clock = Executors.newSingleThreadScheduledExecutor(daemons("ssh-idle-"));
@@ -47,7 +51,11 @@ public final class SshHosts implements Hosts {
 
     @Override
     public HostSession session(HostAddress address) {
-        return new SshSession(connection(address), threads, closed);
+        var connection = connection(address);
+        var shell = address.sudoPassword().isEmpty()
+                ? connection
+                : withPassword.computeIfAbsent(address, at -> new PasswordSudo(connection, access, threads));
+        return new SshSession(connection, shell, threads, closed);
     }
 
     public FirstContact firstContact() {

@@ -19,11 +19,13 @@ import net.schmizz.sshj.connection.channel.OpenFailException;
 /** A {@link HostSession} over a shared SSH connection. */
 final class SshSession implements HostSession {
     private final SshConnection connection;
+    private final Shell shell;
     private final Executor threads;
     private final CountDownLatch closed;
 
-    SshSession(SshConnection connection, Executor threads, CountDownLatch closed) {
+    SshSession(SshConnection connection, Shell shell, Executor threads, CountDownLatch closed) {
         this.connection = connection;
+        this.shell = shell;
         this.threads = threads;
         this.closed = closed;
     }
@@ -36,7 +38,7 @@ final class SshSession implements HostSession {
     @Override
     public CommandResult run(Command command) {
         try {
-            return new CommandRun(connection, threads, command).run();
+            return new CommandRun(shell, threads, command).run();
         } catch (HostException e) {
             if (e.kind() == HostException.Kind.NO_SUDO) {
                 // Group membership is fixed at login, so reconnect to pick up any fix.
@@ -48,17 +50,17 @@ final class SshSession implements HostSession {
 
     @Override
     public CommandResult stream(Command command, OutputStream sink) {
-        return new CommandStream(connection, threads, command).into(sink);
+        return new CommandStream(shell, threads, command).into(sink);
     }
 
     @Override
     public CommandResult upload(Command command, Consumer<OutputStream> source) {
-        return new CommandRun(connection, threads, command).run(source);
+        return new CommandRun(shell, threads, command).run(source);
     }
 
     @Override
     public JobResult runJob(Job job, OutputListener output) {
-        return new JobRun(connection, threads, closed, job, output).run();
+        return new JobRun(shell, threads, closed, job, output).run();
     }
 
     @Override

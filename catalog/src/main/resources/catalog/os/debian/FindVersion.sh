@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Purpose: check that a repository has the packages for a version, without installing them or changing apt's lists.
 # Inputs:  KUBERNETES_VERSION      without a leading v
-#          KUBERNETES_REPOSITORY   flat repository of its minor release
+#          KUBERNETES_REPOSITORY   flat repository of its minor release; "" with a bundle, whose packages the host has
 #          PACKAGES                which of kubelet, kubeadm, kubectl, separated by spaces; "" for none
 # Effect:  none
 
-if [[ -n $PACKAGES ]]; then
+if [[ -n $PACKAGES && -n $KUBERNETES_REPOSITORY ]]; then
   package_lists=$(mktemp -d)
   trap 'rm -rf "$package_lists"' EXIT
   # apt reads the key as another user.
@@ -29,6 +29,10 @@ if [[ -n $PACKAGES ]]; then
 fi
 
 found_binary() {
+  if [[ -z $KUBERNETES_REPOSITORY ]]; then
+    stored_binary "$1"
+    return
+  fi
   (cd "$package_lists" && apt-get -qq "${apart[@]}" -o Acquire::Retries=3 download "$1=$KUBERNETES_VERSION-*" >&2) &&
     dpkg-deb --fsys-tarfile "$package_lists/$1"_*.deb | tar -xOf - "./usr/bin/$1"
 }

@@ -15,12 +15,6 @@ if [[ -n $PACKAGES ]]; then
   echo "kubeone: packages for $KUBERNETES_VERSION downloaded"
 fi
 
-fetched_kubelet() {
-  local package
-  for package in /var/cache/apt/archives/kubelet_"$KUBERNETES_VERSION"-*.deb; do
-    dpkg-deb --fsys-tarfile "$package" | tar -xOf - ./usr/bin/kubelet >"$1"
-    return
-  done
-}
+fetched_kubelet() { stored_binary kubelet >"$1"; }
 
 offers_containerd() (require_packages "containerd.io=$1.*")

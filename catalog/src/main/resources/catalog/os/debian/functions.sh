@@ -31,7 +31,28 @@ unlocked() {
   return "$code"
 }
 
-apt_get() { unlocked apt-get -qq -o DPkg::Lock::Timeout=0 -o Acquire::Retries=3 "$@"; }
+bundle_source=/etc/apt/sources.list.d/kubeone-bundle.list
+
+# apt_get <arguments…>: an installation for which a bundle's packages suffice uses no other source, which may be unreachable.
+apt_get() {
+  local only=(-o "Dir::Etc::sourcelist=$bundle_source" -o Dir::Etc::sourceparts=- -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache=)
+  if [[ ! -e $bundle_source || " $* " != *' install '* ]] || ! apt-get -qq -s "${only[@]}" "$@" >/dev/null 2>&1; then only=(); fi
+  unlocked apt-get -qq -o DPkg::Lock::Timeout=0 -o Acquire::Retries=3 "${only[@]}" "$@"
+}
+
+forget_bundle() { rm -f "$bundle_source" /var/lib/apt/lists/*_kubeone-bundle_*; }
+
+# stored_binary <name>: prints the binary of the desired version from a package of a bundle or in apt's cache
+stored_binary() {
+  local package
+  for package in /var/{lib/kubeone-bundle/packages/*,cache/apt/archives}/"$1_${KUBERNETES_VERSION:?}"-*.deb; do
+    if [[ -e $package ]]; then
+      dpkg-deb --fsys-tarfile "$package" | tar -xOf - "./usr/bin/$1"
+      return
+    fi
+  done
+  return 1
+}
 
 # unhold <package…>: releases any holds on the packages
 unhold() {

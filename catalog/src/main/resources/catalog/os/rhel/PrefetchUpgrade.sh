@@ -3,6 +3,7 @@
 # Inputs:  KUBERNETES_VERSION   without a leading v
 #          PACKAGES             which of kubelet, kubeadm, kubectl, separated by spaces; "" to fetch only images
 # Effect:  packages in dnf's cache
+# shellcheck disable=SC2154 # of functions.sh
 
 if [[ -n $PACKAGES ]]; then
   wanted=()
@@ -15,8 +16,8 @@ fi
 
 fetched_kubelet() {
   local package
-  package=$(find /var/cache/dnf /var/cache/libdnf5 -name "kubelet-$KUBERNETES_VERSION-*.rpm" -print -quit 2>/dev/null || true)
+  package=$(find /var/lib/kubeone-bundle /var/cache/dnf /var/cache/libdnf5 -name "kubelet-$KUBERNETES_VERSION-*.rpm" -print -quit 2>/dev/null || true)
   rpm2cpio "$package" | cpio --extract --to-stdout --quiet ./usr/bin/kubelet >"$1"
 }
 
-offers_containerd() { dnf -q list --showduplicates --disableplugin=versionlock "containerd.io-$1.*"; }
+offers_containerd() { dnf -q "${own_sources[@]}" list --showduplicates --disableplugin=versionlock "containerd.io-$1.*"; }

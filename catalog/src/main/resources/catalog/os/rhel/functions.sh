@@ -3,6 +3,18 @@
 # Inputs:  none
 # Effect:  none by itself
 
+bundle_source=/etc/yum.repos.d/kubeone-bundle.repo
+
+# prefer_bundle: sets own_sources to the options that limit dnf to a bundle's packages, if the host has any. dnf fails while
+# any repository is unreachable.
+prefer_bundle() {
+  own_sources=()
+  if [[ -e $bundle_source ]]; then own_sources=(--disablerepo='*' --enablerepo=kubeone-bundle); fi
+}
+prefer_bundle
+
+forget_bundle() { rm -rf "$bundle_source" /var/cache/dnf/kubeone-bundle*; }
+
 # renew_keys: reimports the keys of the managed repositories. rpm ignores a renewed copy of a known key, so the old one is
 # removed first.
 renew_keys() {
@@ -23,7 +35,8 @@ renew_keys() {
 # if it was about a signature.
 dnf_install() {
   local output
-  if output=$(dnf -q -y install "$@" 2>&1); then return 0; fi
+  if output=$(dnf -q -y "${own_sources[@]}" install "$@" 2>&1); then return 0; fi
+  if ((${#own_sources[@]})); then printf '%s\n' "kubeone: the bundle's packages do not suffice; adding the host's repositories" "$output"; fi
   if [[ ${output,,} == *@(gpg|signature|public key)* ]]; then renew_keys; fi
   dnf -q -y --refresh install "$@"
 }

@@ -36,6 +36,44 @@ public final class HelmTemplates implements TemplateEngine {
         return rendered;
     }
 
+    @Override
+    public String render(Chart chart) {
+        NativeHelm.whyNot().ifPresent(why -> {
+            throw new BadTemplateException(chart.release(), why);
+        });
+        try (var directory = new TemporaryDirectory("kubeone-chart")) {
+            var command = Helm.install(directory
+                            .write("chart.tgz", chart.archive().array())
+                            .toString())
+                    .withName(chart.release())
+                    .withNamespace(chart.namespace())
+                    .withKubeVersion(chart.kubernetes())
+                    .clientOnly()
+                    .dryRun()
+                    .withDryRunOption(DryRun.CLIENT)
+                    .withKubeConfig(directory.write("kubeconfig", ""));
+            for (var n = 0; n < chart.values().size(); n++) {
+                command.withValuesFile(
+                        directory.write("values-" + n + ".yaml", chart.values().get(n)));
+            }
+            return documents(command.call().getOutput());
+        } catch (IllegalStateException e) {
+            throw new BadTemplateException(
+                    chart.release(), String.valueOf(e.getMessage()).strip());
+        } catch (IOException e) {
+            throw new UncheckedIOException("could not prepare the chart", e);
+        } finally {
+            TerminationSignals.giveBack();
+        }
+    }
+
+    /** Helm's report has the sections HOOKS, MANIFEST and, optionally, NOTES. */
+    private static String documents(String report) {
+        return report.substring(report.indexOf("\nHOOKS:\n"))
+                .replaceFirst("(?s)\nNOTES:\n.*", "\n")
+                .replaceAll("(?m)^(HOOKS|MANIFEST):$", "");
+    }
+
     private static Map<String, String> engine(SortedMap<String, String> files, Map<String, ?> data) {
         var paths = List.copyOf(files.keySet());
         var texts = List.copyOf(files.values());

@@ -4,6 +4,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.SealingException;
 import dev.kubeone.sealing.WorkerKey;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,9 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws InterruptedException {
+        if (List.of(arguments).equals(List.of("--prepare-bundle"))) {
+            System.exit(BundleMain.run());
+        }
         var generateKey = arguments.length == 2 && arguments[0].equals("--generate-key");
         if (arguments.length > 0 && !generateKey) {
             System.err.println("""

@@ -1,5 +1,7 @@
 package dev.kubeone.catalog.templates;
 
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 
 /** Renders Go templates with the functions of sprig and Helm. */
@@ -13,4 +15,16 @@ public interface TemplateEngine {
      * @throws BadTemplateException for the first file that cannot be rendered
      */
     Map<String, String> render(Map<String, String> files, Map<String, ?> data);
+
+    /** A packaged chart and the release to render it for. The values are YAML documents, of which later ones take precedence. */
+    record Chart(ByteBuffer archive, String namespace, String release, List<String> values, String kubernetes) {}
+
+    /**
+     * Returns the YAML documents that installing the chart would apply, including hooks, without contacting a cluster.
+     *
+     * @throws BadTemplateException if the chart cannot be rendered
+     */
+    default String render(Chart chart) {
+        throw new BadTemplateException(chart.release(), "this template engine cannot render charts");
+    }
 }

@@ -43,7 +43,7 @@ final class BackupTarget {
             var found = loaded == null
                     ? new Kubeconfigs(server).manifestOf(name)
                     : new Kubeconfigs(server)
-                            .reaching(WorkerKeys.sealed(loaded, "", server, root.console())
+                            .reaching(WorkerKeys.sealed(root.withSudoPassword(loaded), "", server, root.console())
                                     .manifest());
             hostKeys.confirm(found, server, root.console());
             return action.applyAsInt(found, server.at(found.site()));

@@ -11,6 +11,7 @@ import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -49,21 +50,22 @@ final class ClusterOption {
     }
 
     /** Returns the manifest to send. As in a run, a local worker gets the caller's variables, such as a passphrase. */
-    static KubeOneCluster forWorker(ManifestFile loaded, Server server, ConsoleContext console) {
-        return (server.local()
-                        ? loaded.sealed(
-                                console.environment(),
-                                () -> WorkerKeys.sealer(
-                                        WorkerKeys.ask(
-                                                server.at(loaded.manifest().site())),
-                                        loaded.manifest().name()))
+    static KubeOneCluster forWorker(ManifestFile loaded, Server server, RootCommand root) {
+        return (server.local() || root.asksSudoPassword()
+                        ? root.withSudoPassword(loaded)
+                                .sealed(
+                                        server.local() ? root.console().environment() : Map.of(),
+                                        () -> WorkerKeys.sealer(
+                                                WorkerKeys.ask(server.at(
+                                                        loaded.manifest().site())),
+                                                loaded.manifest().name()))
                         : loaded)
                 .manifest();
     }
 
     /** Like {@link #forWorker}, and also reaches a cluster whose control planes the manifest replaces. */
-    static KubeOneCluster reaching(ManifestFile loaded, Server server, ConsoleContext console) {
-        return new Kubeconfigs(server).reaching(forWorker(loaded, server, console));
+    static KubeOneCluster reaching(ManifestFile loaded, Server server, RootCommand root) {
+        return new Kubeconfigs(server).reaching(forWorker(loaded, server, root));
     }
 
     ManifestFile read(ConsoleContext console) {

@@ -69,6 +69,7 @@ final class Commands {
         heading("Manifests and images");
         ALL.put("config", ConfigCommand::new);
         ALL.put("addons", AddonsCommand::new);
+        ALL.put("bundle", BundleCommand::new);
         ALL.put("mirror-images", MirrorImagesCommand::new);
 
         heading("Access control");

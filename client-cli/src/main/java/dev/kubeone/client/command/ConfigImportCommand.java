@@ -157,7 +157,7 @@ final class ConfigImportCommand implements Callable<Integer> {
         }
         var loaded = source.load(manifest.readable());
         try (var server = root.connect(Purpose.WORK)) {
-            var sent = ClusterOption.forWorker(loaded, server, console);
+            var sent = ClusterOption.forWorker(loaded, server, root);
             hostKeys.confirm(sent, server, console);
             new ImportRequests(console, server).complete(source, manifest, sent, files);
         }

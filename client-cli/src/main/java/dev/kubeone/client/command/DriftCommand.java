@@ -62,7 +62,7 @@ final class DriftCommand implements Callable<Integer> {
                 var latest = new Kubeconfigs(server).requestOf(name);
                 request = new RunRequest(latest.manifest(), latest.files(), false, true, who, RunOptions.NONE);
             } else {
-                var sealed = manifest.sealed(file, server, root.console());
+                var sealed = manifest.sealed(file, server, root);
                 request = new RunRequest(sealed.manifest(), sealed.files(), false, true, who, RunOptions.NONE);
             }
             hostKeys.confirm(request.manifest(), server, root.console());

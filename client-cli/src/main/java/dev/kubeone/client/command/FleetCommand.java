@@ -94,7 +94,7 @@ final class FleetCommand extends GroupCommand {
                     .map(wave -> wave.map(member -> new FleetOverview.Member(
                             Objects.requireNonNull(loaded.manifests().get(member))
                                     .manifest(),
-                            () -> loaded.sealed(member, server, root.console()))))
+                            () -> loaded.sealed(member, server, root))))
                     .toList();
             return show(
                     output.screen(root),

@@ -49,9 +49,9 @@ final class FleetOption {
         }
 
         /** Seals the cluster's secrets for the workers of its site. */
-        FleetRequest.Cluster sealed(FleetFields.Member member, Server server, ConsoleContext console) {
+        FleetRequest.Cluster sealed(FleetFields.Member member, Server server, RootCommand root) {
             var file = ManifestOption.of(located.apply(member))
-                    .sealed(Objects.requireNonNull(manifests.get(member)), server, console);
+                    .sealed(Objects.requireNonNull(manifests.get(member)), server, root);
             return new FleetRequest.Cluster(file.manifest(), file.files());
         }
     }

@@ -72,7 +72,7 @@ final class KubeconfigCommand implements Callable<Integer> {
         try (var server = root.connect(Purpose.WORK)) {
             var found = loaded == null
                     ? new Kubeconfigs(server).manifestOf(name)
-                    : ClusterOption.reaching(loaded, server, root.console());
+                    : ClusterOption.reaching(loaded, server, root);
             hostKeys.confirm(found, server, root.console());
             return action.apply(found, server);
         }

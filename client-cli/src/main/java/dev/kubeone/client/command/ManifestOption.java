@@ -10,7 +10,10 @@ import dev.kubeone.manifests.loading.CredentialCheck;
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.manifests.terraform.TerraformFile;
+import dev.kubeone.model.manifest.PackageSources;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Flags that select the manifest, Terraform output, credentials and worker key. */
@@ -46,6 +49,8 @@ final class ManifestOption {
                     + "key returned by the worker.")
     private String workerKey;
 
+    private PackageSources.@Nullable Bundle bundle;
+
     /** The same as these flags would select. */
     static ManifestOption of(FleetFields.Member member) {
         var option = new ManifestOption();
@@ -75,7 +80,17 @@ final class ManifestOption {
 
     /** Reads the manifest, merges the Terraform output and validates the result. */
     ManifestFile read(ConsoleContext console) {
-        return source(console).load();
+        return remembered(source(console).load());
+    }
+
+    private ManifestFile remembered(ManifestFile loaded) {
+        bundle = loaded.manifest().packageSources().bundle();
+        return loaded;
+    }
+
+    /** Returns the bundle of the manifest, once that has been read. */
+    Optional<PackageSources.Bundle> bundle() {
+        return Optional.ofNullable(bundle);
     }
 
     ManifestSource source(ConsoleContext console) {
@@ -87,11 +102,11 @@ final class ManifestOption {
 
     /** Reads the manifest for a run, which also requires the provider credentials. */
     ManifestFile load(ConsoleContext console) {
-        return source(console).loadForRun(console.caller());
+        return remembered(source(console).loadForRun(console.caller()));
     }
 
     /** Seals the manifest's inline secrets for the worker so that it can be sent to the server. */
-    ManifestFile sealed(ManifestFile loaded, Server server, ConsoleContext console) {
-        return WorkerKeys.sealed(loaded, workerKey, server, console);
+    ManifestFile sealed(ManifestFile loaded, Server server, RootCommand root) {
+        return WorkerKeys.sealed(root.withSudoPassword(loaded), workerKey, server, root.console());
     }
 }

@@ -89,7 +89,7 @@ final class PlanCommand implements Callable<Integer> {
             hostKeys.confirm(file.manifest(), server, root.console());
             return new PlanDialogue(kind.kind(), output.screen(root).naming(all), diff)
                     .run(
-                            manifest.sealed(file, server, root.console()),
+                            manifest.sealed(file, server, root),
                             losses.addTo(kind.removeHosts ? ApplyCommand.REMOVING_HOSTS : RunOptions.NONE),
                             server);
         }

@@ -22,7 +22,7 @@ final class QueryOptions {
     int run(RootCommand root, Query query) {
         var loaded = manifest.read(root.console());
         try (var server = root.connect(Purpose.WORK)) {
-            var sent = ClusterOption.forWorker(loaded, server, root.console());
+            var sent = ClusterOption.forWorker(loaded, server, root);
             hostKeys.confirm(sent, server, root.console());
             return query.run(output.screen(root), server, sent);
         }

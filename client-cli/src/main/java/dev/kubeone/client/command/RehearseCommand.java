@@ -99,7 +99,7 @@ final class RehearseCommand implements Callable<Integer> {
                 hostKeys.confirm(file.manifest(), server, root.console());
             }
             var screen = output.screen(root);
-            var sealed = manifest.sealed(file, server, root.console());
+            var sealed = manifest.sealed(file, server, root);
             var usual = Forecast.by(new Runs(server).earlier(sealed.manifest().name()))
                     .usual();
             var request = new RehearsalRequest(

@@ -45,7 +45,7 @@ final class RolloutOptions {
         try (var server = root.connect(Purpose.WORK)) {
             loaded.clusters().forEach(manifest -> hostKeys.confirm(manifest, server.at(manifest.site()), console));
             var waves = fleet.waves().stream()
-                    .map(wave -> wave.map(member -> loaded.sealed(member, server, console)))
+                    .map(wave -> wave.map(member -> loaded.sealed(member, server, root)))
                     .toList();
             var request = new FleetRequest(
                     fleet.name(),

@@ -2,16 +2,23 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.client.local.BundledTemporal;
+import dev.kubeone.client.server.NamedServer;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.server.ServerAccess;
 import dev.kubeone.client.server.ServerFlags;
 import dev.kubeone.client.terminal.Colors;
+import dev.kubeone.client.terminal.Question;
 import dev.kubeone.client.text.CommandHints;
+import dev.kubeone.manifests.loading.ManifestFile;
+import dev.kubeone.model.manifest.PackageSources;
 import dev.kubeone.workflows.contract.StartCommand;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -42,6 +49,8 @@ import picocli.CommandLine.Spec;
 public final class RootCommand implements Runnable {
     /** The name of the executable. */
     public static final String NAME = "kubeone-client";
+
+    private static final String ASK_SUDO_PASSWORD = "--ask-sudo-password";
 
     private final Dialect dialect;
     private final ConsoleContext console;
@@ -88,6 +97,14 @@ public final class RootCommand implements Runnable {
             paramLabel = "NAME",
             description = "Profile in temporal.toml. Default: TEMPORAL_PROFILE.")
     private String profile;
+
+    @Option(
+            names = ASK_SUDO_PASSWORD,
+            scope = ScopeType.INHERIT,
+            description = "Prompt for the sudo password of hosts that have no sudoPassword.")
+    private boolean askSudoPassword;
+
+    private @Nullable String sudoPassword;
 
     @Option(
             names = "--no-color",
@@ -149,7 +166,31 @@ public final class RootCommand implements Runnable {
     }
 
     Server connect(Purpose purpose) {
-        return servers.open(new ServerFlags(address, namespace, profile), purpose);
+        var flags = new ServerFlags(address, namespace, profile);
+        bundle().filter(any -> !new NamedServer(console).isConfigured(flags))
+                .ifPresent(bundle -> new BundledTemporal(console).installIfMissing(bundle));
+        return servers.open(flags, purpose);
+    }
+
+    /** Returns the bundle of the manifest that the running command has read. */
+    private Optional<PackageSources.Bundle> bundle() {
+        return Stream.iterate(spec.commandLine().getParseResult(), Objects::nonNull, parsed -> parsed.subcommand())
+                .flatMap(parsed -> parsed.commandSpec().mixins().values().stream())
+                .flatMap(mixin ->
+                        mixin.userObject() instanceof ManifestOption option ? option.bundle().stream() : Stream.empty())
+                .findFirst();
+    }
+
+    boolean asksSudoPassword() {
+        return askSudoPassword;
+    }
+
+    /** Adds the sudo password to a manifest if the operator wants to be prompted for it. Prompts only once. */
+    ManifestFile withSudoPassword(ManifestFile file) {
+        if (askSudoPassword && sudoPassword == null) {
+            sudoPassword = Question.secret(console, "sudo password");
+        }
+        return sudoPassword == null ? file : file.withSudoPassword(sudoPassword);
     }
 
     Colors ink() {
@@ -169,7 +210,10 @@ public final class RootCommand implements Runnable {
                 .toList();
         return new CommandHints(
                 parsed == null ? StartCommand.UNKNOWN : ParsedCommand.of(parsed, dialect, console.directory()),
-                server,
+                askSudoPassword
+                        ? Stream.concat(server.stream(), Stream.of(ASK_SUDO_PASSWORD))
+                                .toList()
+                        : server,
                 console.directory());
     }
 

@@ -105,7 +105,7 @@ final class ScheduleCommand implements Runnable {
         file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
         try (var server = root.connect(Purpose.WORK)) {
             hostKeys.confirm(file.manifest(), server, root.console());
-            var sealed = manifest.sealed(file, server, root.console());
+            var sealed = manifest.sealed(file, server, root);
             var run = new RunRequest(
                     sealed.manifest(),
                     sealed.files(),

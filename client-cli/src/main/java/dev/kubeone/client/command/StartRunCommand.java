@@ -86,7 +86,7 @@ abstract class StartRunCommand implements Callable<Integer> {
             return carryOut(
                     dialogue,
                     screen,
-                    manifest.sealed(file, server, root.console()),
+                    manifest.sealed(file, server, root),
                     server.at(file.manifest().site()));
         }
     }

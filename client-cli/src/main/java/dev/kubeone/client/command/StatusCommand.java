@@ -80,7 +80,7 @@ final class StatusCommand implements Callable<Integer> {
     private int health(Screen screen) {
         var loaded = manifest.read(root.console());
         try (var server = root.connect(Purpose.WORK)) {
-            var sent = ClusterOption.reaching(loaded, server, root.console());
+            var sent = ClusterOption.reaching(loaded, server, root);
             hostKeys.confirm(sent, server, root.console());
             var health = WorkerRequest.start(
                             server, WorkflowTypes.HEALTH, "check health", sent.name(), new HealthRequest(sent))

@@ -83,7 +83,7 @@ final class SupportBundleCommand implements Callable<Integer> {
                 : file;
         try (var server = root.connect(Purpose.WORK)) {
             hostKeys.confirm(loaded.manifest(), server, console);
-            var sealed = manifest.sealed(loaded, server, console);
+            var sealed = manifest.sealed(loaded, server, root);
             var bundle = new SupportBundle(
                     server,
                     new RunRequest(sealed.manifest(), sealed.files(), false, true, console.who(), RunOptions.NONE));

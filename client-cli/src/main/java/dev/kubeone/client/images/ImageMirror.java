@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * skipped, so an interrupted copy can resume. Uses the credentials stored by {@code docker login}.
  */
 public final class ImageMirror {
-    private static final Set<String> INDEXES = Set.of(
+    static final Set<String> INDEXES = Set.of(
             "application/vnd.oci.image.index.v1+json", "application/vnd.docker.distribution.manifest.list.v2+json");
 
     private static final int CREATED = 201;
@@ -135,7 +135,12 @@ public final class ImageMirror {
         }
     }
 
-    private static @Nullable String digest(Registry registry, ContainerRef reference, String name) {
+    /** Returns the client that reads images, which uses plain HTTP if the target does and the image is there. */
+    Registry reader(boolean fromTarget) {
+        return fromTarget ? target : sources;
+    }
+
+    static @Nullable String digest(Registry registry, ContainerRef reference, String name) {
         try {
             return registry.getDescriptor(reference).getDigest();
         } catch (OrasException refused) {
@@ -146,7 +151,7 @@ public final class ImageMirror {
         }
     }
 
-    private static OperatorException failure(OrasException refused, String image) {
+    static OperatorException failure(OrasException refused, String image) {
         var status = Objects.requireNonNullElse(refused.getStatusCode(), 0);
         if (status == UNAUTHORIZED || status == FORBIDDEN) {
             return failure(
@@ -170,7 +175,7 @@ public final class ImageMirror {
                 "run the command again to resume the copy");
     }
 
-    private static OperatorException failure(FailureKind kind, String image, String why, String next) {
+    static OperatorException failure(FailureKind kind, String image, String why, String next) {
         return new OperatorException(kind, "copy an image", image, why, next);
     }
 }

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Locates the worker launcher in the client's installation directory. */
-final class Launcher {
+public final class Launcher {
     private Launcher() {}
 
     /** Uses the system property {@code kubeone.home}, which the client launcher sets, or {@code KUBEONE_HOME}. */
-    static Optional<Path> worker(ConsoleContext console) {
+    public static Optional<Path> worker(ConsoleContext console) {
         var home = System.getProperty("kubeone.home", console.environment("KUBEONE_HOME"));
         return home.isEmpty()
                 ? Optional.empty()

@@ -35,22 +35,42 @@ final class TemporalDownload {
 
     /** Returns the binary, or prints an error and returns empty if the download fails. */
     Optional<Path> fetch() {
-        var version = TemporalVersion.of(TemporalVersion.PROGRAM);
-        var archive = "temporal_cli_" + version + "_" + platform() + ".tar.gz";
-        var mirror = console.environment("KUBEONE_TEMPORAL_DOWNLOAD");
-        var base = (mirror.isEmpty() ? RELEASES : mirror) + "/v" + version + "/";
         console.err()
-                .println("Downloading the Temporal server " + version + " (first use only, about 50 MB) from " + base);
+                .println("Downloading the Temporal server " + version() + " (first use only, about 50 MB) from "
+                        + base());
         try {
-            var sums = new String(get(base + "checksums.txt"), StandardCharsets.UTF_8);
-            var content = get(base + archive);
-            requireChecksum(sums, archive, content);
-            install(TarReader.file(unzipped(content), "temporal"), program);
+            unpack(archive(platform()));
             return Optional.of(program);
         } catch (IOException cause) {
             console.err().println("Could not download the Temporal server: " + cause);
             return Optional.empty();
         }
+    }
+
+    static String version() {
+        return TemporalVersion.of(TemporalVersion.PROGRAM);
+    }
+
+    private String base() {
+        var mirror = console.environment("KUBEONE_TEMPORAL_DOWNLOAD");
+        return (mirror.isEmpty() ? RELEASES : mirror) + "/v" + version() + "/";
+    }
+
+    /** @param platform such as "linux_amd64" */
+    static String archiveName(String platform) {
+        return "temporal_cli_" + version() + "_" + platform + ".tar.gz";
+    }
+
+    /** Downloads and verifies the release archive. */
+    byte[] archive(String platform) throws IOException {
+        var sums = new String(get(base() + "checksums.txt"), StandardCharsets.UTF_8);
+        var content = get(base() + archiveName(platform));
+        requireChecksum(sums, archiveName(platform), content);
+        return content;
+    }
+
+    void unpack(byte[] archive) throws IOException {
+        install(TarReader.file(unzipped(archive), "temporal"), program);
     }
 
     /** Installs the binary atomically. */
@@ -85,7 +105,7 @@ final class TemporalDownload {
         }
     }
 
-    private static String platform() {
+    static String platform() {
         var system = System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("mac") ? "darwin" : "linux";
         var machine = System.getProperty("os.arch");
         return system + "_" + (machine.equals("aarch64") ? "arm64" : "amd64");

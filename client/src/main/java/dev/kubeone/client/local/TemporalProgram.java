@@ -19,10 +19,12 @@ final class TemporalProgram {
 
     /** Returns the binary, or prints the reason and returns empty if it cannot be obtained. */
     Optional<Path> get() {
-        return cached().filter(this::current)
-                .or(() -> onPath("temporal"))
-                .or(this::bring)
-                .or(this::cached);
+        return present().or(this::bring).or(this::cached);
+    }
+
+    /** Returns the binary if the machine has a suitable one. */
+    Optional<Path> present() {
+        return cached().filter(this::current).or(() -> onPath("temporal"));
     }
 
     private Optional<Path> cached() {

@@ -19,8 +19,7 @@ public final class NamedServer {
 
     /** Connects to the configured server, or returns empty if none is configured. */
     public Optional<Server> open(ServerFlags flags) {
-        var profile =
-                ServerProfile.read(console.environment(), flags.profile()).with(flags.address(), flags.namespace());
+        var profile = profile(flags);
         if (profile.address().isEmpty()) {
             refuseSettingsWithoutAddress(profile, flags);
             return Optional.empty();
@@ -31,6 +30,15 @@ public final class NamedServer {
     }
 
     /** Settings that only a remote server needs show that the local server is not the intended one. */
+    /** Whether a flag, a variable or a profile has an address. */
+    public boolean isConfigured(ServerFlags flags) {
+        return !profile(flags).address().isEmpty();
+    }
+
+    private ServerProfile profile(ServerFlags flags) {
+        return ServerProfile.read(console.environment(), flags.profile()).with(flags.address(), flags.namespace());
+    }
+
     private void refuseSettingsWithoutAddress(ServerProfile profile, ServerFlags flags) {
         var file = console.environment("TEMPORAL_CONFIG_FILE");
         var name = flags.profile().isEmpty() ? console.environment("TEMPORAL_PROFILE") : flags.profile();

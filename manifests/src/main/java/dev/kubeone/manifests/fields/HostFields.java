@@ -43,7 +43,7 @@ final class HostFields {
             .or(SSH_PORT)
             .like("2222");
     static final Field<String> SSH_USERNAME = text(
-                    "sshUsername", TextCheck.USER_NAME, "SSH user. Must be root or have passwordless sudo.")
+                    "sshUsername", TextCheck.USER_NAME, "SSH user. Must be root or be allowed to use sudo.")
             .or("root")
             .like("ubuntu");
     static final Field<String> SSH_PRIVATE_KEY_FILE = text(
@@ -57,6 +57,11 @@ final class HostFields {
                     Kinds.SECRET_REFERENCE,
                     "Reference to the passphrase of the private key. Not available in KubeOne.")
             .like("env:SSH_KEY_PASSPHRASE");
+    static final Field<String> SUDO_PASSWORD = Field.of(
+                    "sudoPassword",
+                    Kinds.SECRET_REFERENCE,
+                    "Reference to the SSH user's password, if sudo requires one. Not available in KubeOne.")
+            .like("env:SUDO_PASSWORD");
     static final Field<String> SSH_CERT_FILE = text(
                     "sshCertFile", TextCheck.ANY, "Path to the OpenSSH certificate for the private key.")
             .like("~/.ssh/id_ed25519-cert.pub");
@@ -139,6 +144,7 @@ final class HostFields {
                 SSH_CERT_FILE,
                 SSH_HOST_PUBLIC_KEY,
                 SSH_AGENT_SOCKET,
+                SUDO_PASSWORD,
                 BASTION,
                 BASTION_PORT,
                 BASTION_USER,
@@ -166,6 +172,7 @@ final class HostFields {
                 .sshCertFile(v.get(SSH_CERT_FILE))
                 .sshHostPublicKey(hostKey(v.get(SSH_HOST_PUBLIC_KEY)))
                 .sshAgentSocket(either(v.get(SSH_AGENT_SOCKET), keyFile.isEmpty() ? "env:SSH_AUTH_SOCK" : ""))
+                .sudoPassword(v.get(SUDO_PASSWORD))
                 .bastion(v.get(BASTION))
                 .bastionPort(v.get(BASTION_PORT))
                 .bastionUser(either(v.get(BASTION_USER), v.get(SSH_USERNAME)))

@@ -5,6 +5,7 @@ import static dev.kubeone.manifests.fields.Kinds.text;
 import dev.kubeone.manifests.rules.TextCheck;
 import dev.kubeone.manifests.schema.Choice;
 import dev.kubeone.manifests.schema.Field;
+import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.Shape;
 import dev.kubeone.model.manifest.PackageSources;
 import dev.kubeone.model.manifest.PackageSources.CniPlugins;
@@ -12,6 +13,7 @@ import dev.kubeone.model.manifest.PackageSources.ContainerdPackages;
 import dev.kubeone.model.manifest.PackageSources.Kubernetes;
 import dev.kubeone.model.manifest.PackageSources.Method;
 import java.util.List;
+import java.util.Map;
 
 /** Fields of {@link PackageSources}. */
 final class PackageSourcesFields {
@@ -59,6 +61,55 @@ final class PackageSourcesFields {
     static final Shape<CniPlugins> PLUGINS =
             Kinds.shape("CNI plugins", v -> new CniPlugins(v.get(PLUGINS_BASE)), PLUGINS_BASE);
 
+    static final Field<String> BUNDLE_FILE = text(
+                    "file",
+                    TextCheck.ANY,
+                    "Path to the bundle on the worker. A relative path is resolved against the manifest's directory.")
+            .must()
+            .like("demo.bundle");
+    static final Field<String> DIGEST = text(
+                    "digest", TextCheck.DIGEST, "Digest that `bundle create` prints. Runs require it.")
+            .like("sha256:" + "0123456789abcdef".repeat(4));
+    static final Field<List<String>> SYSTEMS = Kinds.texts(
+                    "systems", TextCheck.SYSTEM, "Operating systems for which `bundle create` adds packages.")
+            .must()
+            .like("[debian-bookworm, rocky-9]");
+    static final Field<List<String>> ARCHITECTURES = Field.of(
+                    "architectures",
+                    new ListOf<>(new Choice(List.of("amd64", "arm64"))),
+                    "CPU architectures for which `bundle create` adds packages and images.")
+            .or(List.of("amd64"), "`[amd64]`")
+            .like("[amd64, arm64]");
+    static final Field<List<String>> IMAGES = Kinds.texts(
+                    "images", TextCheck.IMAGE, "Additional images, which every host gets.")
+            .like("[docker.io/library/nginx:1.29]");
+    static final Field<Map<String, String>> PACKAGES = Kinds.map(
+                    "packages",
+                    TextCheck.SYSTEM,
+                    TextCheck.ANY,
+                    "For each system, a directory with packages of its distribution that `bundle create` adds.")
+            .like("{debian-bookworm: packages/bookworm}");
+    static final Shape<PackageSources.Bundle> BUNDLE = Kinds.shape(
+            "bundle",
+            v -> new PackageSources.Bundle(
+                    v.get(BUNDLE_FILE),
+                    v.get(DIGEST),
+                    v.get(SYSTEMS),
+                    v.get(ARCHITECTURES),
+                    v.get(IMAGES),
+                    v.get(PACKAGES)),
+            BUNDLE_FILE,
+            DIGEST,
+            SYSTEMS,
+            ARCHITECTURES,
+            IMAGES,
+            PACKAGES);
+
+    static final Field<PackageSources.Bundle> BUNDLE_FIELD = Field.of(
+                    "bundle",
+                    BUNDLE,
+                    "Archive from which the worker pushes packages and images to hosts that have no internet access.")
+            .orNull();
     static final Field<Kubernetes> KUBERNETES_FIELD =
             Field.of("kubernetes", KUBERNETES, "Source of kubeadm, kubelet and kubectl.");
     static final Field<ContainerdPackages> CONTAINERD_FIELD =
@@ -67,10 +118,12 @@ final class PackageSourcesFields {
             Field.of("cniPlugins", PLUGINS, "Source of the CNI plugins if they are not installed as a package.");
     static final Shape<PackageSources> SHAPE = Kinds.shape(
             "package sources",
-            v -> new PackageSources(v.get(KUBERNETES_FIELD), v.get(CONTAINERD_FIELD), v.get(PLUGINS_FIELD)),
+            v -> new PackageSources(
+                    v.get(KUBERNETES_FIELD), v.get(CONTAINERD_FIELD), v.get(PLUGINS_FIELD), v.get(BUNDLE_FIELD)),
             KUBERNETES_FIELD,
             CONTAINERD_FIELD,
-            PLUGINS_FIELD);
+            PLUGINS_FIELD,
+            BUNDLE_FIELD);
 
     private PackageSourcesFields() {}
 }

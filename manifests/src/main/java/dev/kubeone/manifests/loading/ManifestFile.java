@@ -1,6 +1,9 @@
 package dev.kubeone.manifests.loading;
 
+import dev.kubeone.model.manifest.ControlPlane;
+import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.StaticWorkers;
 import dev.kubeone.model.messages.FileBundle;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +47,27 @@ public record ManifestFile(
                 warnings,
                 InlineSecrets.NONE,
                 ProviderSecrets.NONE);
+    }
+
+    /** Returns a copy in which hosts without a {@code sudoPassword} get this one when the manifest is sealed. */
+    public ManifestFile withSudoPassword(String password) {
+        var all = new InlineSecrets(
+                1,
+                sealer -> withSudoPassword(secrets.none() ? manifest : secrets.sealed(sealer), sealer.apply(password)));
+        return new ManifestFile(manifest, files, warnings, all, credentials);
+    }
+
+    private static KubeOneCluster withSudoPassword(KubeOneCluster cluster, String reference) {
+        UnaryOperator<List<HostConfig>> set = hosts -> hosts.stream()
+                .map(host -> host.sudoPassword().isEmpty()
+                        ? host.toBuilder().sudoPassword(reference).build()
+                        : host)
+                .toList();
+        return cluster.withHosts(
+                new ControlPlane(
+                        set.apply(cluster.controlPlane().hosts()),
+                        cluster.controlPlane().nodeSets()),
+                new StaticWorkers(set.apply(cluster.staticWorkers().hosts())));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.kubeone.manifests.rules;
 
+import dev.kubeone.manifests.bundle.BundleSystem;
 import dev.kubeone.manifests.schema.Check;
 import dev.kubeone.model.plan.Limit;
 import java.util.function.Predicate;
@@ -96,6 +97,16 @@ public enum TextCheck implements Check<String> {
     VARIABLE("name", "a variable name (letters, digits and _)", "", value -> value.matches("[A-Za-z_]\\w*")),
     FILE_MODE("mode", "an octal mode such as 0644", "", value -> value.matches("0?[0-7]{3}")),
     JOURNAL_SIZE("size", "a size such as 500M or 5G", "", value -> value.matches("[1-9][0-9]*[KMGTPE]?")),
+    DIGEST(
+            "digest",
+            "sha256: followed by 64 hexadecimal digits",
+            "Copy it from the output of bundle create or bundle list",
+            value -> value.matches("sha256:[0-9a-f]{64}")),
+    SYSTEM(
+            "system",
+            "an operating system such as debian-bookworm, ubuntu-noble or rocky-9",
+            "Use the code name for Debian and Ubuntu, and the major version for others",
+            value -> BundleSystem.parse(value).isPresent()),
     PACKAGE_VERSION("version", "a version or version prefix such as 2.2", "", Quantities::packageVersion);
 
     private final String label;

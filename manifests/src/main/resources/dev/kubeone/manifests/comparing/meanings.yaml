@@ -117,6 +117,7 @@
 
 - {path: systemPackages, effect: NODE, text: "Package repositories of the hosts are configured, or no longer managed."}
 - {path: packageSources, effect: NODE, text: "Applies the next time a package is installed."}
+- {path: packageSources.bundle, effect: NODE, text: "Hosts get the packages and images that they lack from the bundle, and lose those of earlier bundles."}
 - {path: packageSources.containerd.version, effect: NODE, text: "containerd is replaced and restarted on each host that runs another version. Without a version, each node keeps its release line."}
 - {path: registryConfiguration, effect: NODE, text: "Images are pulled from a different registry. containerd is reconfigured on each host, and components are updated the next time they are rendered."}
 - {path: loggingConfig, effect: NODE, text: "Kubelets are restarted with the new container log limits."}

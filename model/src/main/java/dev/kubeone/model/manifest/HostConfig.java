@@ -1,5 +1,6 @@
 package dev.kubeone.model.manifest;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +29,65 @@ public record HostConfig(
         Map<String, String> labels,
         Map<String, String> annotations,
         KubeletConfig kubelet,
-        String operatingSystem) {
+        String operatingSystem,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String sudoPassword) {
     public HostConfig {
         ipv6Addresses = ipv6Addresses == null ? List.of() : List.copyOf(ipv6Addresses);
         taints = taints == null ? List.of() : List.copyOf(taints);
         labels = labels == null ? Map.of() : Sorted.copyOf(labels);
         annotations = annotations == null ? Map.of() : Sorted.copyOf(annotations);
         kubelet = kubelet == null ? KubeletConfig.DEFAULTS : kubelet;
+        sudoPassword = sudoPassword == null ? "" : sudoPassword;
+    }
+
+    /** For a user who needs no sudo password. */
+    public HostConfig(
+            String publicAddress,
+            List<String> ipv6Addresses,
+            String privateAddress,
+            int sshPort,
+            String sshUsername,
+            String sshPrivateKeyFile,
+            String sshPrivateKeyPassphrase,
+            String sshCertFile,
+            String sshHostPublicKey,
+            String sshAgentSocket,
+            String bastion,
+            int bastionPort,
+            String bastionUser,
+            String bastionHostPublicKey,
+            String bastionPrivateKeyFile,
+            String hostname,
+            boolean isLeader,
+            List<Taint> taints,
+            Map<String, String> labels,
+            Map<String, String> annotations,
+            KubeletConfig kubelet,
+            String operatingSystem) {
+        this(
+                publicAddress,
+                ipv6Addresses,
+                privateAddress,
+                sshPort,
+                sshUsername,
+                sshPrivateKeyFile,
+                sshPrivateKeyPassphrase,
+                sshCertFile,
+                sshHostPublicKey,
+                sshAgentSocket,
+                bastion,
+                bastionPort,
+                bastionUser,
+                bastionHostPublicKey,
+                bastionPrivateKeyFile,
+                hostname,
+                isLeader,
+                taints,
+                labels,
+                annotations,
+                kubelet,
+                operatingSystem,
+                "");
     }
 
     /**

@@ -1,13 +1,14 @@
 package dev.kubeone.model.manifest;
 
 import java.nio.file.Path;
+import java.util.TreeMap;
 
 /** Makes the paths in a manifest independent of the working directory. */
 public final class ManifestPaths {
     private ManifestPaths() {}
 
     /**
-     * Returns the manifest with absolute paths for SSH files and the addons directory.
+     * Returns the manifest with absolute paths for SSH files, the addons directory and the bundle.
      *
      * @param baseDir the manifest's directory, against which relative paths are resolved; {@code ~} is the home
      *     directory
@@ -24,7 +25,24 @@ public final class ManifestPaths {
                         .map(host -> absolute(host, base))
                         .toList()))
                 .addons(absolute(cluster.addons(), base))
+                .packageSources(absolute(cluster.packageSources(), base))
                 .build();
+    }
+
+    private static PackageSources absolute(PackageSources sources, Path base) {
+        var bundle = sources.bundle();
+        if (bundle == null) {
+            return sources;
+        }
+        var packages = new TreeMap<>(bundle.packages());
+        packages.replaceAll((system, directory) -> absolute(directory, base));
+        return sources.with(new PackageSources.Bundle(
+                absolute(bundle.file(), base),
+                bundle.digest(),
+                bundle.systems(),
+                bundle.architectures(),
+                bundle.images(),
+                packages));
     }
 
     private static Addons absolute(Addons addons, Path base) {

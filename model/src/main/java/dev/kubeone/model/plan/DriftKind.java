@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 /** The categories of drift between a cluster and its manifest. The constant names are user-facing. */
 public enum DriftKind {
     os("swap, kernel modules and parameters, journal size limit, proxies", true),
-    repositories("package repositories and their keys", true),
+    repositories("package repositories and their keys; packages of a bundle", true),
     containerd("containerd, its version and its configuration", true),
-    packages("versions and holds of kubelet, kubeadm and kubectl", true),
+    packages("versions and holds of kubelet, kubeadm and kubectl; images of a bundle", true),
     files("static pods, kubelet configuration, units, drop-ins and file modes", true),
     labels("deleted Node objects; node labels, annotations and taints", true),
     addons("addon objects, field by field", true),

@@ -29,7 +29,7 @@ public final class ManifestValues {
                     + "|features\\.encryptionProviders\\.customEncryptionConfiguration"
                     + "|helmReleases\\[\\d+]\\.auth"
                     + "|files\\[\\d+]\\.secret"
-                    + "|\\w+\\.hosts\\[\\d+]\\.sshPrivateKeyPassphrase"),
+                    + "|\\w+\\.hosts\\[\\d+]\\.(sshPrivateKeyPassphrase|sudoPassword)"),
             Place.PARAMETER,
             Pattern.compile("addons\\.(globalParams|addons\\[\\d+]\\.params)"),
             Place.VALUE,

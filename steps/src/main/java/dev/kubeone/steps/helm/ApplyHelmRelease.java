@@ -2,6 +2,9 @@ package dev.kubeone.steps.helm;
 
 import dev.kubeone.hosts.Redactor;
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.manifests.bundle.Blob;
+import dev.kubeone.manifests.bundle.BundleContents;
+import dev.kubeone.manifests.bundle.BundleFile;
 import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.messages.NamedFiles;
@@ -21,9 +24,12 @@ import dev.kubeone.steps.step.InputCodec;
 import dev.kubeone.steps.step.InputFamily;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -39,6 +45,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
      * @param username a secret reference, or ""
      * @param resolvedValues keyed digest of the resolved values; absent if they contain no references, and in plans of
      *     older versions
+     * @param bundledChart the digest of the chart in the bundle, if it is not downloaded
      * @param adoptable see {@link Transfers} for this and the next two components
      */
     public record Inputs(
@@ -56,7 +63,9 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
             Optional<List<String>> adoptable,
             Optional<List<String>> wantedByAddons,
             Optional<List<String>> deleteData,
-            Optional<String> resolvedValues) {}
+            Optional<String> resolvedValues,
+            Optional<String> bundleFile,
+            Optional<String> bundledChart) {}
 
     @Override
     public boolean wanted(ClusterView view) {
@@ -130,6 +139,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
         var release = view.manifest().helmReleases().get(n);
         var files = view.files();
         var values = ReleaseValues.of(release, n, files).planned();
+        var bundled = view.inspected(BundleContents.class).flatMap(contents -> contents.chart(release));
         return new Inputs(
                 release.namespace(),
                 release.releaseName(),
@@ -146,7 +156,11 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 PlannedPruning.input(view.facts().api().helmOwned()),
                 ofRelease(view, release.namespace() + "/" + release.releaseName())
                         .deleteData(),
-                resolvedValues(view, values));
+                resolvedValues(view, values),
+                bundled.map(any -> Objects.requireNonNull(
+                                view.manifest().packageSources().bundle())
+                        .file()),
+                bundled.map(chart -> chart.blob().digest()));
     }
 
     private static Optional<String> resolvedValues(ClusterView view, List<String> planned) {
@@ -158,7 +172,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     }
 
     /** @param packed reference to a local chart, or "" */
-    private static String chart(HelmRelease release, String packed) {
+    static String chart(HelmRelease release, String packed) {
         return !packed.isEmpty() ? packed : release.chartURL().isEmpty() ? release.chart() : release.chartURL();
     }
 
@@ -181,7 +195,11 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     private static Map<String, String> relevant(Inputs inputs) {
         var relevant = InputCodec.write(inputs);
         relevant.keySet().removeAll(List.of("USERNAME", "PASSWORD", "WAITS", "TIMEOUT_SECONDS", "INSECURE"));
-        relevant.keySet().removeAll(List.of("ADOPTABLE", "WANTED_BY_ADDONS", "DELETE_DATA"));
+        relevant.keySet().removeAll(List.of("ADOPTABLE", "WANTED_BY_ADDONS", "DELETE_DATA", "BUNDLE_FILE"));
+        // For a range, the release follows the bundle, which has only the images of its own chart.
+        if (inputs.version().matches("v?\\d+\\.\\d+\\.\\d+([-+]\\S+)?")) {
+            relevant.remove("BUNDLED_CHART");
+        }
         return relevant;
     }
 
@@ -221,7 +239,9 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
         return new Release(
                 inputs.namespace(),
                 inputs.release(),
-                inputs.chart(),
+                inputs.bundledChart()
+                        .map(digest -> bundled(inputs.bundleFile().orElseThrow(), digest))
+                        .orElse(inputs.chart()),
                 inputs.repository(),
                 inputs.version(),
                 values,
@@ -230,6 +250,15 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 inputs.insecure(),
                 secrets.resolve(inputs.username()),
                 secrets.resolve(inputs.password()));
+    }
+
+    private static String bundled(String file, String digest) {
+        var bundle = BundleFile.open(Path.of(file));
+        var chart = bundle.contents().blobs().stream()
+                .filter(blob -> blob.digest().equals(digest))
+                .findFirst()
+                .orElse(new Blob(digest, 0));
+        return "data:application/gzip;base64," + Base64.getEncoder().encodeToString(bundle.bytes(chart));
     }
 
     /** Helm's errors and the logs of pods may quote values. */

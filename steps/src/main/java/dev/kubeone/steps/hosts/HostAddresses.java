@@ -19,7 +19,8 @@ public final class HostAddresses {
                 host.sshCertFile(),
                 host.sshHostPublicKey(),
                 host.sshAgentSocket(),
-                bastion(host));
+                bastion(host),
+                host.sudoPassword());
     }
 
     private static @Nullable HostAddress bastion(HostConfig host) {

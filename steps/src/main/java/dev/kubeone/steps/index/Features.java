@@ -3,6 +3,8 @@ package dev.kubeone.steps.index;
 import dev.kubeone.steps.addons.EmbeddedComponent;
 import dev.kubeone.steps.addons.UserAddons;
 import dev.kubeone.steps.balancer.BuiltInEndpoint;
+import dev.kubeone.steps.bundle.BundledImages;
+import dev.kubeone.steps.bundle.BundledPackages;
 import dev.kubeone.steps.cloud.CloudSecrets;
 import dev.kubeone.steps.controlplane.ApiServer;
 import dev.kubeone.steps.dns.DefaultAddons;
@@ -40,11 +42,13 @@ public final class Features {
     private static final List<Feature> OWN = List.of(
             new OperatingSystem(),
             new TrustedAuthorities(),
+            new BundledPackages(),
             new RequiredTools(),
             new PackageRepositories(),
             new BuiltInEndpoint(),
             new ApiWatchdog(),
             new Containerd(),
+            new BundledImages(),
             new CustomFiles(),
             new KubernetesPackages(),
             new HostKubelet(),

@@ -2,6 +2,7 @@ package dev.kubeone.steps.index;
 
 import dev.kubeone.steps.addons.AddonsExist;
 import dev.kubeone.steps.addons.UserDataPruned;
+import dev.kubeone.steps.bundle.BundleGuards;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.cloud.AwsNodeNames;
 import dev.kubeone.steps.endpoint.SameEndpoint;
@@ -30,7 +31,7 @@ public final class Guards {
 
     /** For a run that configures a cluster. Unreachable hosts do not block it. */
     public static List<Guard> toConfigure(Guard... own) {
-        return Stream.of(of(Scope.CONFIGURE), Stream.of(own))
+        return Stream.of(of(Scope.CONFIGURE), BundleGuards.all(), Stream.of(own))
                 .flatMap(guards -> guards)
                 .toList();
     }

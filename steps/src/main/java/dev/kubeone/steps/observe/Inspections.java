@@ -1,6 +1,7 @@
 package dev.kubeone.steps.observe;
 
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.bundle.BundleReader;
 import dev.kubeone.steps.etcd.data.MemberDataReader;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.index.EarlierCluster;
@@ -24,6 +25,13 @@ public final class Inspections {
 
     /** Returns the view with the facts that this kind of run needs. */
     public static ClusterView added(RunKind kind, ClusterView view, StepServices services) {
+        var installs = kind.appliesManifest()
+                || kind.repairsDrift()
+                || (kind.needs(RunKind.Facts.BACKUP) && !Planner.isComplete(kind, view));
+        return ofKind(kind, installs ? new BundleReader(services.hosts()).addedTo(view) : view, services);
+    }
+
+    private static ClusterView ofKind(RunKind kind, ClusterView view, StepServices services) {
         // A completed restore must not fail because its backup was deleted in the meantime.
         if (kind.needs(RunKind.Facts.BACKUP) && !Planner.isComplete(kind, view)) {
             return view.inspecting(new RestorePointReader(services.hosts(), services.backups()).read(view));

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public final class HostPrograms {
     /** Steps use these before they can install packages, so a host must have them. */
     public static final List<String> BASE = words("""
-            awk base64 basename bash cat chmod chown comm cp cut date df du find findmnt flock getconf getent grep groupadd head
+            awk base64 basename bash cat chmod chown comm cp cut date dd df du find findmnt flock getconf getent grep groupadd head
             install ip journalctl ln ls mkdir mktemp modprobe mountpoint mv nsenter od paste pgrep pkill readlink realpath rm rmdir
             sed sha256sum sleep sort ss stat stdbuf swapoff sync sysctl systemctl systemd-run tail tee timeout touch tr umount
             uname useradd wc xargs""");

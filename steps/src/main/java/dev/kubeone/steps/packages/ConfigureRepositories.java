@@ -39,7 +39,9 @@ public final class ConfigureRepositories implements HostStep<ConfigureRepositori
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var family = host.family();
-        if (family.packages().isEmpty() || !view.manifest().systemPackages().configureRepositories()) {
+        if (family.packages().isEmpty()
+                || !wanted(view, host)
+                || !view.manifest().systemPackages().configureRepositories()) {
             return Optional.empty();
         }
         var files = family.packages().orElseThrow().repositories();
@@ -66,6 +68,11 @@ public final class ConfigureRepositories implements HostStep<ConfigureRepositori
                                 Optional.of(repositories.present()),
                                 retired.map(paths -> String.join("\n", paths))))
                         .planned();
+    }
+
+    @Override
+    public boolean wanted(ClusterView view, HostView host) {
+        return !view.manifest().packageSources().bundled();
     }
 
     /** Plans the step for a pre-existing source too, because its package index may never have been fetched. */

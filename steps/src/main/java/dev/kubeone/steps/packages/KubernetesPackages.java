@@ -28,6 +28,9 @@ public final class KubernetesPackages extends Feature {
 
     @Override
     public Stream<String> sources(KubeOneCluster manifest) {
+        if (manifest.packageSources().bundled()) {
+            return Stream.of();
+        }
         var overwrite = manifest.registryConfiguration();
         var registries = manifest.containerRuntime().containerd().registries();
         if (!overwrite.overwriteRegistry().isEmpty()) {

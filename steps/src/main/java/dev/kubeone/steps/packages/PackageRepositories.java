@@ -30,7 +30,7 @@ public final class PackageRepositories extends Feature {
     @Override
     public Stream<String> sources(KubeOneCluster manifest) {
         var sources = manifest.packageSources();
-        return manifest.systemPackages().configureRepositories()
+        return manifest.systemPackages().configureRepositories() && !sources.bundled()
                 ? Stream.of(
                         sources.kubernetes().repositoryURL(),
                         sources.containerd().repositoryURL())

@@ -22,9 +22,10 @@ public final class Repositories {
         this.host = host;
     }
 
-    /** Returns the flat repository of the desired minor version, or "" if packages are not used. */
+    /** Returns the flat repository of the desired minor version, or "" if no packages are downloaded. */
     public String kubernetes() {
-        if (host.method(manifest.packageSources()) == PackageSources.Method.binaries) {
+        if (host.method(manifest.packageSources()) == PackageSources.Method.binaries
+                || manifest.packageSources().bundled()) {
             return "";
         }
         return packages()

@@ -39,7 +39,7 @@ public final class ClusterView {
     private final List<HostView> workers;
     private final OsCatalog catalog;
     private final Predicate<String> included;
-    private final Optional<Record> inspected;
+    private final List<Record> inspected;
 
     /** @param included selects the hosts to include, by display name */
     private ClusterView(
@@ -48,7 +48,7 @@ public final class ClusterView {
             ClusterFacts facts,
             OsCatalog catalog,
             Predicate<String> included,
-            Optional<Record> inspected) {
+            List<Record> inspected) {
         this.desired = desired;
         this.objects = objects;
         this.facts = facts;
@@ -64,7 +64,7 @@ public final class ClusterView {
 
     /** A view of all hosts of the manifest. */
     public static ClusterView of(DesiredCluster desired, ClusterFacts facts, OsCatalog catalog) {
-        return new ClusterView(desired, desired.objects(), facts, catalog, any -> true, Optional.empty());
+        return new ClusterView(desired, desired.objects(), facts, catalog, any -> true, List.of());
     }
 
     /** Returns a copy with a different target version. */
@@ -93,12 +93,18 @@ public final class ClusterView {
 
     /** Returns a copy with facts that were read for this request only, such as those of a backup. */
     public ClusterView inspecting(Record more) {
-        return new ClusterView(desired, objects, facts, catalog, included, Optional.of(more));
+        return new ClusterView(
+                desired,
+                objects,
+                facts,
+                catalog,
+                included,
+                Stream.concat(Stream.of(more), inspected.stream()).toList());
     }
 
     /** Returns the facts of {@link #inspecting}, if they have this type. */
     public <T extends Record> Optional<T> inspected(Class<T> type) {
-        return inspected.filter(type::isInstance).map(type::cast);
+        return inspected.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     /** Returns a copy that fixes all kinds of drift. */
@@ -110,6 +116,10 @@ public final class ClusterView {
     /** Whether the plan lists every difference, not only the first ones. */
     public boolean allDifferences() {
         return desired.options().allDifferences();
+    }
+
+    public DesiredCluster desired() {
+        return desired;
     }
 
     public KubeOneCluster manifest() {

@@ -51,7 +51,7 @@ public record DesiredCluster(
     }
 
     /** Returns a copy with a different target version. */
-    DesiredCluster to(String version) {
+    public DesiredCluster to(String version) {
         var varied = manifest.toBuilder().versions(new Versions(version)).build();
         return new DesiredCluster(varied, components, files, options, references);
     }

@@ -77,12 +77,12 @@ public final class ResolvedReferences {
                 .toList();
     }
 
-    /** A passphrase is resolved, and reported if it is missing, when its host is observed. */
+    /** A passphrase or password is resolved, and reported if it is missing, when its host is observed. */
     private static boolean isUsed(KubeOneCluster manifest, Found found) {
         if (found.path().startsWith("features.encryptionProviders.")) {
             return manifest.features().encryptionProviders().enable();
         }
-        return found.place() != Place.SECRET || !found.key().equals("sshPrivateKeyPassphrase");
+        return found.place() != Place.SECRET || !found.key().matches("sshPrivateKeyPassphrase|sudoPassword");
     }
 
     /** The failure of a step whose references no longer have the values that it was planned with. */

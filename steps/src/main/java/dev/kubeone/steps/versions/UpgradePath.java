@@ -2,6 +2,7 @@ package dev.kubeone.steps.versions;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.catalog.releases.KubernetesVersion;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.plan.ClusterView;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -99,16 +100,20 @@ public record UpgradePath(List<Hop> hops, List<Integer> unknown) {
             // The oldest known release is only a starting point.
             return Optional.empty();
         }
-        var named = view.manifest().upgrade().through().stream()
-                .flatMap(version -> KubernetesVersion.parse(version).stream())
-                .filter(version -> version.minor() == minor)
-                .findFirst()
-                .or(() -> KubernetesReleases.bundled().newest(minor).flatMap(KubernetesVersion::parse));
         var seen = view.controlPlanes().stream()
                 .map(host -> host.facts().components())
                 .flatMap(components -> Stream.of(components.version(API_SERVER), components.unfinished()))
                 .flatMap(version -> KubernetesVersion.parse(version).stream())
                 .filter(version -> version.minor() == minor);
-        return Stream.concat(named.stream(), seen).max(Comparator.naturalOrder());
+        return Stream.concat(named(view.manifest(), minor).stream(), seen).max(Comparator.naturalOrder());
+    }
+
+    /** Returns the version through which an upgrade passes, unless the cluster runs a newer one of that release. */
+    public static Optional<KubernetesVersion> named(KubeOneCluster manifest, int minor) {
+        return manifest.upgrade().through().stream()
+                .flatMap(version -> KubernetesVersion.parse(version).stream())
+                .filter(version -> version.minor() == minor)
+                .findFirst()
+                .or(() -> KubernetesReleases.bundled().newest(minor).flatMap(KubernetesVersion::parse));
     }
 }

@@ -3,6 +3,8 @@ package dev.kubeone.worker.rehearsal;
 import dev.kubeone.activities.run.Heartbeats;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RehearsalOrder;
+import dev.kubeone.model.messages.RehearsalRequest;
+import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.rehearsal.Rehearsal;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.secrets.Secrets;
@@ -39,12 +41,27 @@ public final class Rehearsals implements RehearseActivities {
     public Rehearsal rehearse(RehearsalOrder order) {
         var own = newDirectory();
         try (var alive = Heartbeats.of(Activity.getExecutionContext(), () -> "rehearsing")) {
-            return new RehearsedRun(order, secrets, components, own).rehearsal();
+            return new RehearsedRun(withoutBundle(order), secrets, components, own).rehearsal();
         } catch (OperatorException e) {
             throw FailureCodec.encode(e.failure(), null);
         } finally {
             remove(own);
         }
+    }
+
+    /** Simulated hosts have no disk to push to, so they download instead. */
+    private static RehearsalOrder withoutBundle(RehearsalOrder order) {
+        var request = order.request();
+        var run = request.run();
+        var manifest = run.manifest().toBuilder()
+                .packageSources(run.manifest().packageSources().with(null))
+                .build();
+        var changed = new RunRequest(
+                manifest, run.files(), run.autoApprove(), run.planOnly(), run.requestedBy(), run.options());
+        return new RehearsalOrder(
+                new RehearsalRequest(
+                        request.kind(), changed, request.from(), request.startsAtMs(), request.held(), request.usual()),
+                order.facts());
     }
 
     private Path newDirectory() {

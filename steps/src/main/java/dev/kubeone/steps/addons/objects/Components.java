@@ -80,6 +80,10 @@ public final class Components {
      */
     public record Given(Secrets secrets, Supplier<String> authority, boolean cloud) {}
 
+    public TemplateEngine engine() {
+        return engine;
+    }
+
     private static boolean wantsAuthority(Map<String, String> texts) {
         return texts.values().stream().anyMatch(text -> text.contains(TemplateData.AUTHORITY));
     }

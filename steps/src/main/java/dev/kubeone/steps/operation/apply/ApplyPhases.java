@@ -2,6 +2,7 @@ package dev.kubeone.steps.operation.apply;
 
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.adoption.Ownership;
+import dev.kubeone.steps.bundle.BundlePhases;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.operation.adopt.AdoptOperation;
 import dev.kubeone.steps.operation.install.InstallPhases;
@@ -28,6 +29,7 @@ final class ApplyPhases {
         var converge = Phase.group(
                 "converge",
                 Repair.repairNodes(),
+                BundlePhases.pushBundle().when(ApplyPhases::mayAdopt),
                 EndpointChange.changeEndpoint(),
                 Phase.either(ApplyPhases::mayAdopt, AdoptOperation.adoptHosts(), ReconcileOperation.reportNotAdopted()),
                 UpgradePhases.upgradeNodes()
@@ -44,6 +46,7 @@ final class ApplyPhases {
                 ComponentChecks.checkDeployed(),
                 HostRemoval.removeHosts(),
                 AfterOutage.awaitWorkloads(ApplyPhases::outage),
+                BundlePhases.pruneBundle(),
                 reportFindings());
         return Phase.either(
                 view -> Needs.of(view).creates() || InstallPhases.preparesOnly(view), InstallPhases.all(), converge);

@@ -2,6 +2,7 @@ package dev.kubeone.steps.operation.install;
 
 import dev.kubeone.model.messages.RunScope;
 import dev.kubeone.steps.addons.CheckReadiness;
+import dev.kubeone.steps.bundle.BundlePhases;
 import dev.kubeone.steps.cloud.CheckCloudNodes;
 import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.feature.HostPhase;
@@ -32,12 +33,14 @@ public final class InstallPhases {
         var install = Phase.group(
                 "install",
                 Drift.fixEveryKind(),
+                BundlePhases.pushBundle(),
                 Drift.configureNodes(observed -> false),
                 joinHosts,
                 Drift.protectEtcd(),
                 Drift.reconcileAddons(),
                 MachineStages.rollOutMachines(),
                 checkCluster(),
+                BundlePhases.pruneBundle(),
                 reportFindings());
         return Phase.either(InstallPhases::preparesOnly, prepareHosts(), install);
     }

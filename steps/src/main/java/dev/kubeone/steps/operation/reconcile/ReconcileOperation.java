@@ -3,6 +3,7 @@ package dev.kubeone.steps.operation.reconcile;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.adoption.Ownership;
+import dev.kubeone.steps.bundle.BundlePhases;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdCheck;
@@ -79,6 +80,7 @@ public final class ReconcileOperation implements Operation {
                 Phase.viewing("ignore the API of a split etcd", MixedEtcd::reliable),
                 reportNotAdopted(),
                 Phase.viewing("leave out the hosts that are not nodes", ClusterView::nodes),
+                BundlePhases.pushBundle(),
                 Drift.configureNodes(observed -> false),
                 Drift.protectEtcd(),
                 Drift.reconcileAddons(),

@@ -127,6 +127,9 @@ if [[ $BINARIES == remove ]]; then
   rmdir /opt/containerd 2>/dev/null || true
 fi
 
+if declare -F forget_bundle >/dev/null; then forget_bundle; fi
+wipe /var/lib/kubeone-bundle
+
 # ---- Restore pre-existing files last, because removing a package deletes its configuration.
 while read -r path; do
   # A relative symlink dangles in the backup directory.

@@ -2,6 +2,7 @@ package dev.kubeone.steps.operation.upgrade;
 
 import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.bundle.BundlePhases;
 import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.drain.DrainNode;
@@ -54,13 +55,15 @@ public final class UpgradePhases {
     static Phase all() {
         return Phase.group(
                 "upgrade",
-                upgradeNodes(),
                 Drift.fixEveryKind(),
+                BundlePhases.pushBundle(),
+                upgradeNodes(),
                 Drift.configureNodes(observed -> true),
                 Drift.protectEtcd(),
                 Drift.reconcileAddons(),
                 MachineStages.rollOutMachines(),
                 ComponentChecks.checkDeployed(),
+                BundlePhases.pruneBundle(),
                 Maintenance.recordOtherHosts(Maintenance::toPatchIfRequested));
     }
 

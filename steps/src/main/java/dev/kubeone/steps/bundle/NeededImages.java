@@ -1,0 +1,97 @@
+package dev.kubeone.steps.bundle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.catalog.objects.Images;
+import dev.kubeone.catalog.objects.KubeObject;
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.manifests.images.ClusterImage;
+import dev.kubeone.manifests.images.ClusterImages;
+import dev.kubeone.model.manifest.HelmRelease;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.Versions;
+import dev.kubeone.steps.helm.ReleaseCharts;
+import dev.kubeone.steps.plan.DesiredCluster;
+import dev.kubeone.steps.step.ImageVersions;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The images that a manifest needs. Creating a bundle and planning a run both use this list.
+ *
+ * @param names as containerd stores them, sorted
+ * @param alwaysPulled the objects with a container that the kubelet would pull although it has the image
+ */
+public record NeededImages(List<String> names, List<String> alwaysPulled) {
+    private static final Set<String> CONTAINERS = Set.of("containers", "initContainers");
+    private static final Set<String> OF_CONTROL_PLANES =
+            Set.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd");
+
+    /** Outside a container, a field named "image" can also name a disk image or a part of a reference. */
+    private static final Pattern REFERENCE = Pattern.compile("[\\w.:-]+/[\\w./-]+[:@][\\w.:@-]+");
+
+    /** @param charts see {@link ReleaseCharts#objects} */
+    public static NeededImages of(DesiredCluster desired, Function<HelmRelease, Optional<byte[]>> charts) {
+        var manifest = desired.manifest();
+        var names = new TreeSet<>(ofRelease(manifest, manifest.versions().kubernetes()));
+        ClusterImages.of(manifest).forEach(image -> names.add(Images.fullName(image.image())));
+        Stream.ofNullable(manifest.packageSources().bundle())
+                .flatMap(bundle -> bundle.images().stream())
+                .forEach(image -> names.add(Images.fullName(image)));
+        var always = new TreeSet<String>();
+        var components = desired.components().of(manifest, desired.files()).stream()
+                .flatMap(set -> set.objects().stream())
+                .map(KubeObject::tree);
+        Stream.concat(components, ReleaseCharts.objects(desired, charts).stream())
+                .filter(object -> !object.path("kind").asText().equals("CustomResourceDefinition"))
+                .forEach(object -> collect(
+                        object,
+                        false,
+                        names,
+                        () -> always.add(object.path("kind").asText() + " "
+                                + object.at("/metadata/name").asText())));
+        return new NeededImages(List.copyOf(names), List.copyOf(always));
+    }
+
+    /** Returns the images of Kubernetes itself, which are all that an upgrade needs of a release that it passes through. */
+    public static List<String> ofRelease(KubeOneCluster manifest, String version) {
+        var base = ClusterImages.of(
+                        manifest.toBuilder().versions(new Versions(version)).build())
+                .stream()
+                .filter(image -> image.part() == ClusterImage.Part.base)
+                .map(ClusterImage::image)
+                .toList();
+        var repository = manifest.features().coreDNS().imageRepository();
+        var dns = base.stream()
+                .filter(image -> !repository.isEmpty()
+                        && !repository.equals(KubernetesReleases.REGISTRY)
+                        && ImageVersions.name(image).equals("coredns"))
+                .map(image -> repository + image.substring(image.lastIndexOf('/')));
+        return Stream.concat(base.stream(), dns).map(Images::fullName).toList();
+    }
+
+    static boolean onlyOnControlPlanes(KubeOneCluster manifest, String version, String image) {
+        return OF_CONTROL_PLANES.contains(ImageVersions.name(image))
+                && ofRelease(manifest, version).contains(image);
+    }
+
+    private static void collect(JsonNode tree, boolean container, Set<String> names, Runnable alwaysPulled) {
+        var image = tree.path("image").isTextual() ? tree.path("image").asText() : "";
+        if (container ? !image.isEmpty() : REFERENCE.matcher(image).matches()) {
+            names.add(Images.fullName(image));
+            var policy = tree.path("imagePullPolicy").asText("");
+            if (policy.equals("Always")
+                    || (container && policy.isEmpty() && Images.fullName(image).endsWith(":latest"))) {
+                alwaysPulled.run();
+            }
+        }
+        if (tree.isArray()) {
+            tree.forEach(element -> collect(element, container, names, alwaysPulled));
+        }
+        tree.forEachEntry((field, child) -> collect(child, CONTAINERS.contains(field), names, alwaysPulled));
+    }
+}

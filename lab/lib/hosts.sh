@@ -163,6 +163,7 @@ down() { # [NAME]
   if [[ -n ${1:-} ]]; then
     names=("$1")
   else
+    "$lab/lib/air-gap.sh" off
     mapfile -t names < <(containers_of "$prefix")
   fi
   if [[ ${#names[@]} == 0 ]]; then return; fi

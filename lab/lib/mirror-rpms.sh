@@ -40,8 +40,9 @@ rpm_repository() {
     esac
     make_rpm "$folder" "$name" "${version%-*}" "$header" "$package"
   done
-  if [[ -s $key && $added == false ]]; then return; fi
+  if [[ -s $key && -s $folder/repodata/repomd.xml.asc && $added == false ]]; then return; fi
   createrepo_c --quiet "$folder"
+  gpg --homedir "$mirror/gnupg" --batch --yes --armor --detach-sign "$folder/repodata/repomd.xml"
   cp "$mirror/gnupg/public.asc" "$key"
 }
 

@@ -2,7 +2,8 @@
 # Purpose: install the Temporal binary where the client's local mode expects it, in the version from the client's
 #          go.mod. With "server", build the same version of the server and its PostgreSQL schema tool for tests;
 #          docker-compose.yml runs these as images.
-# Inputs:  $1: empty, "server", or "quick" to try conda-forge before a build; XDG_CACHE_HOME, PATH, GOPROXY; LAB_CACHE (see settings.sh);
+# Inputs:  $1: empty, "server", "quick" to try conda-forge before a build, or "publish" to add the binary to the mirror as a release;
+#          XDG_CACHE_HOME, PATH, GOPROXY; LAB_CACHE (see settings.sh);
 #          KUBEONE_TEMPORAL_DOWNLOAD: a mirror of the releases, as for the client
 # Effect:  prints the path of the binary. Tries the cache, PATH, the official release (checksum verified), a build from
 #          the Go module proxy, which takes several minutes, and finally conda-forge, which may have another version.
@@ -84,6 +85,20 @@ bring_server() { # DIRECTORY
   for name in temporal-sql-tool temporal-server; do mv "$work/$name" "$1/$name"; done
 }
 
+publish() { # BINARY
+  local version releases archive
+  version=$(version_of github.com/temporalio/cli)
+  releases=$cache/github/temporalio/cli/releases/download/v$version archive=temporal_cli_${version}_$(platform).tar.gz
+  if [[ -s $releases/checksums.txt ]]; then return; fi
+  mkdir -p "$releases"
+  tar -C "${1%/*}" -chf - temporal | gzip -1 >"$releases/$archive"
+  (cd "$releases" && checksum "$archive" >checksums.txt)
+}
+
+if [[ ${1-} == publish ]]; then
+  publish "$("$0")"
+  exit
+fi
 folder=${XDG_CACHE_HOME:-$HOME/.cache}/kubeone/bin
 if [[ ${1-} == server ]]; then
   alone_in "$folder"

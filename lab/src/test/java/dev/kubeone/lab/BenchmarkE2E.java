@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Tier.RELEASE)
 class BenchmarkE2E {
     /**
-     * "script", "kubeone", a commit, "nearby" to compare distant hosts with nearby ones, or "kubeadm" for this build with
+     * "script", "kubeone", a commit, "nearby" to compare distant hosts with nearby ones, "mirror" to compare a bundle with it, or "kubeadm" for this build with
      * {@code upgrade.controlPlane: kubeadm}, whose result must be the same.
      */
     private static final String BASELINE = System.getProperty("kubeone.baseline", "kubeadm");
@@ -66,7 +66,7 @@ class BenchmarkE2E {
             return; // It compares no installs.
         }
         try (var cluster = new LabCluster(new LabHosts(1, 1), Map.of(), THIS_BUILD)) {
-            var text = manifest(cluster.hosts()).replace(TO, BASELINE.equals("nearby") ? TO : FROM);
+            var text = manifest(cluster.hosts()).replace(TO, BASELINE.matches("nearby|mirror") ? TO : FROM);
             try (var client = cluster.startInstall(cluster.write("warm-up", text))) {
                 client.await(Duration.ofMinutes(8)).mustSucceed();
             }
@@ -87,6 +87,7 @@ class BenchmarkE2E {
             case "script" -> againstScript(softly);
             case "kubeadm" -> againstKubeadm(softly);
             case "nearby" -> AgainstNearbyHosts.round();
+            case "mirror" -> AgainstMirror.round();
             case "kubeone" -> AgainstKubeOne.round(round, softly);
             default -> againstCommit(softly);
         }

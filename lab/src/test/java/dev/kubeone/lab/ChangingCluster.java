@@ -67,6 +67,16 @@ public final class ChangingCluster {
         merge(fields, Yaml.read(yaml));
     }
 
+    /** Merges fields into the entry of each current host. */
+    public void changeHosts(String yaml) {
+        all().forEach(host -> merge((ObjectNode) entry(host), Yaml.read(yaml)));
+    }
+
+    /** Returns the control planes and the worker nodes. */
+    public List<String> all() {
+        return Stream.concat(controlPlanes.stream(), workers.stream()).toList();
+    }
+
     private static void merge(ObjectNode target, JsonNode patch) {
         patch.properties().forEach(field -> {
             if (field.getValue().isNull()) {

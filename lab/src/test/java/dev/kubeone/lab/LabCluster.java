@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  * #folder()}.
  */
 public final class LabCluster implements AutoCloseable {
+    private static final String AIR_GAP = "air-gap";
+    private static final String AIR_GAP_GROUP = "64242";
+
     private final LabHosts hosts;
     private final Path folder;
     private final Map<String, String> environment;
@@ -202,7 +205,24 @@ public final class LabCluster implements AutoCloseable {
     }
 
     public void startWorker() {
-        workers.add(Program.start(environment, List.of(binary("worker"))));
+        var confined = Files.exists(folder.resolve(AIR_GAP))
+                ? Stream.of("setpriv", "--regid", AIR_GAP_GROUP, "--clear-groups")
+                : Stream.<String>empty();
+        workers.add(Program.start(
+                environment,
+                Stream.concat(confined, Stream.of(binary("worker"))).toList()));
+    }
+
+    /** From now on, the hosts can reach only each other, and workers only the hosts and Temporal. */
+    public void openAirGap() {
+        hosts.lab("air-gap", "on", AIR_GAP_GROUP);
+        write(folder.resolve(AIR_GAP), "");
+        replaceWorker();
+    }
+
+    /** Returns how many connections across the air gap have been attempted. */
+    public int attemptsAcrossAirGap() {
+        return Integer.parseInt(hosts.lab("air-gap", "attempts").strip());
     }
 
     /** Sends SIGKILL to the most recently started worker. Its jobs continue to run on the hosts. */

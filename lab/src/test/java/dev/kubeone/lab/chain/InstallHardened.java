@@ -3,14 +3,23 @@ package dev.kubeone.lab.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.LabHosts;
+import dev.kubeone.lab.UpgradedCluster;
+import java.util.List;
 
-/** Installs the current release with the settings of the CIS benchmark, after two unusable virtual IPs were refused. */
+/**
+ * Installs the current release from a bundle with the settings of the CIS benchmark, after a wrong sudo password and two unusable
+ * virtual IPs were refused. The worker is killed during a push.
+ */
 final class InstallHardened extends Scenario {
     @Override
     void run() {
-        hosts.addDistributionSource();
+        var site = new OfflineSite(lab, cluster);
+        site.createBundle();
+        openAirGap();
+        cluster.all().forEach(site::requirePassword);
         cluster.version(Chain.CURRENT);
         cluster.change("features: {cisHardening: {enable: true}}");
+        refuseWrongPassword(site);
         cluster.endpoint("virtualIP: " + cluster.address(0));
         assertThat(client("apply", "-y").mustExit(BLOCKED).output())
                 .contains("[VirtualIpUsable]", "is in use by the machine");
@@ -19,9 +28,53 @@ final class InstallHardened extends Scenario {
                 .contains("[VirtualIpUsable]", "in none of the host's subnets");
 
         cluster.endpoint("virtualIP: " + cluster.address(9));
-        apply();
-
+        installWithKilledWorker();
         assertHardened(hosts);
+        assertThat(apply()).contains("Nothing to do");
+        site.assertNothingWasDownloaded();
+    }
+
+    /** Shows that attempts are counted, then starts the count again. */
+    private void openAirGap() {
+        lab.openAirGap();
+        hosts.tryOnHost(controlPlane(1), "curl -sS https://registry.k8s.io/v2/").mustExit(7);
+        assertThat(lab.attemptsAcrossAirGap()).isPositive();
+        lab.openAirGap();
+    }
+
+    private void refuseWrongPassword(OfflineSite site) {
+        site.usePassword("wrong");
+        for (var attempt = 0; attempt < 2; attempt++) {
+            assertThat(client("apply", "-y").output()).contains("sudo rejected the password of op");
+        }
+        for (var host : cluster.all()) {
+            assertThat(hosts.onHost(host, "journalctl -o cat -t sudo"))
+                    .as(host)
+                    .containsOnlyOnce("incorrect password attempt")
+                    .contains("1 incorrect password attempt");
+        }
+        site.usePassword(OfflineSite.PASSWORD);
+    }
+
+    private void installWithKilledWorker() {
+        onFirst("systemd-run --unit=watch-processes sh -c 'while sleep 0.5; do ps axww -o args; done >/run/processes'");
+        try (var client = start("apply", "-y")) {
+            UpgradedCluster.await(
+                    client,
+                    "a part of a package",
+                    () -> hosts.soon(controlPlane(1), "find /var/lib/kubeone-bundle/partial -size +1M | grep ."));
+            lab.killWorker();
+            assertThat(onFirst("ls /var/lib/kubeone-bundle"))
+                    .as("the push is unfinished")
+                    .doesNotContain("indexed");
+            lab.startWorker();
+            System.out.println(finish(client).mustSucceed().output());
+        }
+        assertThat(lab.stateFiles()).as("the push was resumed").contains("; the host already has ");
+        var processes = onFirst("systemctl stop watch-processes; sort -u /run/processes; journalctl -o cat");
+        assertThat(List.of(processes, lab.history(cluster.name()), lab.workerOutput(), lab.stateFiles()))
+                .noneMatch(text -> text.contains(OfflineSite.PASSWORD));
+        assertThat(processes).contains("kubeadm init");
     }
 
     static void assertHardened(LabHosts hosts) {

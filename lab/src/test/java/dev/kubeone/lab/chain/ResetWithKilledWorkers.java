@@ -15,10 +15,11 @@ final class ResetWithKilledWorkers extends Scenario {
 
         killingAt(List.of("ResetHost"), "start-reset");
 
-        assertThat(hosts.names()).flatMap(new HostScan(hosts)::findings).isEmpty();
+        assertThat(cluster.all()).flatMap(new HostScan(hosts)::findings).isEmpty();
         for (var host : cluster.controlPlanes) {
-            assertThat(hosts.onHost(host, "ip -o address; ps -e; ls /etc/systemd/system"))
-                    .doesNotContain(cluster.address(9), "haproxy", "keepalived", "api-watchdog");
+            assertThat(hosts.onHost(
+                            host, "ip -o address; ps -e; ls /etc/systemd/system /etc/apt/sources.list.d /var/lib"))
+                    .doesNotContain(cluster.address(9), "haproxy", "keepalived", "api-watchdog", "kubeone-bundle");
         }
         assertThat(succeed("start-reset", "-y")).contains("othing to do");
     }

@@ -14,6 +14,8 @@ import java.util.List;
 /** The first attempt rolls back etcd. In the second, hosts fail, and requests may fail only at those moments. */
 final class UpgradeToNewest extends Scenario {
     private static final String ETCD = "registry.k8s.io/etcd:3.7.0-0";
+    private static final String SAVED = "registry.k8s.io/etcd:saved";
+    private static final String IMAGES = "ctr -n k8s.io images ";
     private static final String API_SERVER = "/etc/kubernetes/manifests/kube-apiserver.yaml";
     /** Requests to a failed host are lost until the load balancer notices, and etcd may have to elect a leader. */
     private static final Duration FAILOVER = Duration.ofSeconds(15);
@@ -25,8 +27,7 @@ final class UpgradeToNewest extends Scenario {
         cluster.version(Chain.NEWEST);
         moveVirtualIpToLast();
         rollBackEtcd();
-        onFirst("ctr -n k8s.io images rm " + ETCD + " && ctr -n k8s.io images pull --hosts-dir /etc/containerd/certs.d "
-                + ETCD);
+        onFirst(IMAGES + "tag --local --force " + SAVED + " " + ETCD + " && " + IMAGES + "rm " + SAVED);
         try (var probe = new ApiProbe(hosts, 5)) {
             upgradeFirstControlPlane();
             try (var client = lab.startClient(List.of("watch", cluster.name()))) {
@@ -40,6 +41,11 @@ final class UpgradeToNewest extends Scenario {
         }
         UpgradedCluster.assertEveryHostAt(lab, Chain.NEWEST, cluster.controlPlanes, cluster.workers);
         InstallHardened.assertHardened(hosts);
+        assertThat(onFirst(IMAGES + "ls | grep pinned; find /var/lib/kubeone-bundle"))
+                .as("what is left of the bundle")
+                .contains("kubelet_" + Chain.NEWEST)
+                .doesNotContain(Chain.CURRENT);
+        new OfflineSite(lab, cluster).assertNothingWasDownloaded();
     }
 
     /** The host that is cut off later must be the holder, which could take the address back when it returns. */
@@ -55,8 +61,13 @@ final class UpgradeToNewest extends Scenario {
     /** The new etcd cannot start, because its tag points to another image. */
     private void rollBackEtcd() {
         availability.expectFailureOf(controlPlane(1));
-        onFirst("ctr -n k8s.io images tag --force $(ctr -n k8s.io images ls -q | grep /pause: | head -1) " + ETCD);
         try (var client = start("start-upgrade", "-y")) {
+            UpgradedCluster.await(
+                    client,
+                    "the new image of etcd",
+                    () -> hosts.soon(controlPlane(1), IMAGES + "ls name==" + ETCD + " | grep bundle=true"));
+            onFirst(IMAGES + "tag --local " + ETCD + " " + SAVED + " && " + IMAGES
+                    + "tag --local --force registry.k8s.io/pause:3.10.1 " + ETCD);
             UpgradedCluster.awaitStep(hosts, client, controlPlane(1), "KubeadmUpgradeApply");
             var snapshots = StoredSnapshots.in(file("state/snapshots"));
             var snapshot = snapshots.list(cluster.name()).get(0);

@@ -3,7 +3,7 @@ package dev.kubeone.lab.chain;
 import dev.kubeone.lab.LabHosts;
 import java.util.List;
 
-/** Three hardened control planes behind a virtual IP and a worker node, which end on the newest release. */
+/** Three hardened control planes behind a virtual IP and a worker node, which have only a bundle and end on the newest release. */
 class UpgradesChainE2E extends Chain {
     @Override
     LabHosts hosts() {
@@ -12,6 +12,11 @@ class UpgradesChainE2E extends Chain {
 
     @Override
     List<Scenario> scenarios() {
-        return List.of(new InstallHardened(), new UpgradeToNewest(), new ResetWithKilledWorkers());
+        return List.of(
+                new InstallHardened(),
+                new UpgradeToNewest(),
+                new LoseImages(),
+                new AddHostFromBundle(),
+                new ResetWithKilledWorkers());
     }
 }

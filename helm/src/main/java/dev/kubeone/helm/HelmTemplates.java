@@ -37,14 +37,16 @@ public final class HelmTemplates implements TemplateEngine {
     }
 
     @Override
-    public String render(Chart chart) {
+    public String dryRun(Chart chart) {
         NativeHelm.whyNot().ifPresent(why -> {
             throw new BadTemplateException(chart.release(), why);
         });
         try (var directory = new TemporaryDirectory("kubeone-chart")) {
-            var command = Helm.install(directory
-                            .write("chart.tgz", chart.archive().array())
-                            .toString())
+            for (var file : chart.files().entrySet()) {
+                directory.write("chart/" + file.getKey(), file.getValue());
+            }
+            var command = new Helm(directory.path().resolve("chart"))
+                    .install()
                     .withName(chart.release())
                     .withNamespace(chart.namespace())
                     .withKubeVersion(chart.kubernetes())
@@ -56,7 +58,7 @@ public final class HelmTemplates implements TemplateEngine {
                 command.withValuesFile(
                         directory.write("values-" + n + ".yaml", chart.values().get(n)));
             }
-            return documents(command.call().getOutput());
+            return command.call().getOutput();
         } catch (IllegalStateException e) {
             throw new BadTemplateException(
                     chart.release(), String.valueOf(e.getMessage()).strip());
@@ -65,13 +67,6 @@ public final class HelmTemplates implements TemplateEngine {
         } finally {
             TerminationSignals.giveBack();
         }
-    }
-
-    /** Helm's report has the sections HOOKS, MANIFEST and, optionally, NOTES. */
-    private static String documents(String report) {
-        return report.substring(report.indexOf("\nHOOKS:\n"))
-                .replaceFirst("(?s)\nNOTES:\n.*", "\n")
-                .replaceAll("(?m)^(HOOKS|MANIFEST):$", "");
     }
 
     private static Map<String, String> engine(SortedMap<String, String> files, Map<String, ?> data) {

@@ -1,6 +1,5 @@
 package dev.kubeone.catalog.templates;
 
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 
@@ -16,15 +15,15 @@ public interface TemplateEngine {
      */
     Map<String, String> render(Map<String, String> files, Map<String, ?> data);
 
-    /** A packaged chart and the release to render it for. The values are YAML documents, of which later ones take precedence. */
-    record Chart(ByteBuffer archive, String namespace, String release, List<String> values, String kubernetes) {}
+    /** The files of a chart, and the release to render it for. The values are YAML documents, of which later ones take precedence. */
+    record Chart(Map<String, byte[]> files, String namespace, String release, List<String> values, String kubernetes) {}
 
     /**
-     * Returns the YAML documents that installing the chart would apply, including hooks, without contacting a cluster.
+     * Returns Helm's report of an install that contacts no cluster. It ends with the chart's notes.
      *
      * @throws BadTemplateException if the chart cannot be rendered
      */
-    default String render(Chart chart) {
+    default String dryRun(Chart chart) {
         throw new BadTemplateException(chart.release(), "this template engine cannot render charts");
     }
 }

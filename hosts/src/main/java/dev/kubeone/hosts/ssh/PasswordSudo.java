@@ -100,6 +100,8 @@ final class PasswordSudo implements Shell {
             }
         }
         if (!output.endsWith(GRANTED)) {
+            // This fails if the output ended because the connection did.
+            channel.exitCode();
             throw RemoteBash.notRoot(at, output);
         }
     }

@@ -10,7 +10,11 @@ open_stock
 rm -f "$stock/indexed"
 for package in $PACKAGES; do
   digest=${package%%/*}
-  if [[ -e $stock/packages/$package ]]; then continue; fi
+  known=("$stock/packages/$digest"/*)
+  if [[ -e ${known[0]} ]]; then
+    if [[ ! -e $stock/packages/$package ]]; then ln "${known[0]}" "$stock/packages/$package"; fi
+    continue
+  fi
   # Without this check, a power failure could leave a damaged package.
   if [[ ! -e $incoming/$digest || $(sha256sum <"$incoming/$digest") != "$digest "* ]]; then
     rm -f "$incoming/$digest"

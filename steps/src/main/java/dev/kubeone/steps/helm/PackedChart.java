@@ -7,8 +7,8 @@ import dev.kubeone.catalog.objects.Documents;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,13 +18,12 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * The metadata of a packaged chart.
+ * A packaged chart.
  *
- * @param files the contents of chart metadata and packaged subcharts, by their path in the chart
+ * @param files by their path in the chart
  */
 record PackedChart(Map<String, byte[]> files) {
-    private static final Pattern RELEVANT =
-            Pattern.compile("(Chart|requirements)\\.yaml|charts/[^_./][^/]*(\\.tgz|/Chart\\.yaml)");
+    private static final Pattern SUBCHART = Pattern.compile("(charts/[^_./][^/]*)(\\.tgz|/Chart\\.yaml)");
 
     /** Helm's own limit for a file in a chart. */
     private static final int LARGEST = 5 * 1024 * 1024;
@@ -44,12 +43,12 @@ record PackedChart(Map<String, byte[]> files) {
         }
     }
 
-    private static PackedChart of(byte[] archive) throws IOException {
+    static PackedChart of(byte[] archive) throws IOException {
         var files = new TreeMap<String, byte[]>();
         try (var tar = new TarArchiveInputStream(new GZIPInputStream(new ByteArrayInputStream(archive)))) {
             for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 var path = entry.getName().substring(entry.getName().indexOf('/') + 1);
-                if (entry.isFile() && RELEVANT.matcher(path).matches()) {
+                if (entry.isFile() && !("/" + path).matches("//.*|.*/\\.\\./.*")) {
                     files.put(path, tar.readNBytes(LARGEST));
                 }
             }
@@ -58,20 +57,42 @@ record PackedChart(Map<String, byte[]> files) {
     }
 
     private List<String> missing() throws IOException {
-        var present = new HashSet<String>();
-        for (var file : files.entrySet()) {
-            if (file.getKey().startsWith("charts/")) {
-                var metadata =
-                        file.getKey().endsWith(".tgz") ? of(file.getValue()).yaml("Chart.yaml") : yaml(file.getKey());
-                present.add(metadata.path("name").asText());
-            }
-        }
-        return Stream.of("Chart.yaml", "requirements.yaml")
-                .flatMap(file -> yaml(file).path("dependencies").valueStream())
+        var present = subcharts().stream().map(PackedChart::name).toList();
+        return dependencies()
                 .map(dependency -> dependency.path("name").asText())
                 .filter(name -> !present.contains(name))
                 .distinct()
                 .toList();
+    }
+
+    String name() {
+        return yaml("Chart.yaml").path("name").asText();
+    }
+
+    Stream<JsonNode> dependencies() {
+        return Stream.of("Chart.yaml", "requirements.yaml")
+                .flatMap(file -> yaml(file).path("dependencies").valueStream());
+    }
+
+    List<PackedChart> subcharts() throws IOException {
+        var subcharts = new ArrayList<PackedChart>();
+        for (var file : files.entrySet()) {
+            var parts = SUBCHART.matcher(file.getKey());
+            if (parts.matches()) {
+                subcharts.add(parts.group(2).equals(".tgz") ? of(file.getValue()) : below(parts.group(1) + "/"));
+            }
+        }
+        return subcharts;
+    }
+
+    private PackedChart below(String directory) {
+        var own = new TreeMap<String, byte[]>();
+        files.forEach((path, content) -> {
+            if (path.startsWith(directory)) {
+                own.put(path.substring(directory.length()), content);
+            }
+        });
+        return new PackedChart(own);
     }
 
     private JsonNode yaml(String path) {

@@ -2,7 +2,6 @@ package dev.kubeone.steps.helm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.catalog.objects.BadManifestException;
-import dev.kubeone.catalog.objects.Documents;
 import dev.kubeone.catalog.templates.BadTemplateException;
 import dev.kubeone.catalog.templates.TemplateEngine;
 import dev.kubeone.manifests.files.NamedFile;
@@ -13,7 +12,7 @@ import dev.kubeone.model.secret.SecretRef;
 import dev.kubeone.steps.kubernetes.Releases;
 import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.secrets.Secrets;
-import java.nio.ByteBuffer;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -78,14 +77,13 @@ public final class ReleaseCharts {
                     .map(JsonNode::toString)
                     .toList();
             var chart = new TemplateEngine.Chart(
-                    ByteBuffer.wrap(archive),
+                    ChartOutput.printing(PackedChart.of(archive)),
                     release.namespace(),
                     release.releaseName(),
                     values,
                     desired.manifest().versions().kubernetes());
-            return Documents.parse(desired.components().engine().render(chart)).stream()
-                    .map(Documents.Document::tree);
-        } catch (BadTemplateException | BadManifestException e) {
+            return ChartOutput.documents(desired.components().engine().dryRun(chart)).stream();
+        } catch (IOException | BadTemplateException | BadManifestException e) {
             var why = SecretRef.SEALED_IN_TEXT
                     .matcher(String.valueOf(e.getMessage()))
                     .replaceAll("[secret]");

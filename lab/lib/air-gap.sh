@@ -33,6 +33,8 @@ on() { # GROUP
   iptables -w -A "$chain" -p tcp --dport "$registry_port" -j REJECT --reject-with tcp-reset
   # The worker's Temporal server and tunnels, and the subnets of pods and Services, which serve.sh keeps inside the lab.
   for inside in 127.0.0.0/8 10.96.0.0/12 10.244.0.0/16; do iptables -w -A "$chain" -d "$inside" -j RETURN; done
+  # The cluster's DNS servers probe the hosts' name server, which does not exist.
+  iptables -w -A "$chain" -p tcp --dport 53 -j DROP
   iptables -w -A "$chain" -p tcp --syn -j REJECT --reject-with tcp-reset
   iptables -w -A "$chain" -p udp -j DROP
   iptables -w -I DOCKER-USER -m iprange --src-range "$range" -j "$chain"

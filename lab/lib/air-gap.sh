@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Purpose: cut a cluster's hosts off from everything but each other, and a worker from everything but the hosts.
 # Usage:   air-gap.sh on GROUP   for the ten addresses from the load balancer's on, and for processes with this group ID
-#          air-gap.sh attempts   print the number of TCP connections that have been refused since
+#          air-gap.sh attempts   print the addresses to which TCP connections have been refused since
 #          air-gap.sh off
 # Inputs:  see settings.sh; LAB_PREFIX and LAB_FIRST as for hosts.sh
 # Effect:  adds or removes an iptables chain on this machine, so the gap outlasts a reboot of a host. Requires root.
@@ -22,6 +22,8 @@ off() {
   rm "$state/$chain"
 }
 
+refuse() { iptables -w -A "$chain" -p tcp "$@" -m recent --name "$chain" --set --rdest -j REJECT --reject-with tcp-reset; }
+
 on() { # GROUP
   local inside
   off
@@ -29,13 +31,13 @@ on() { # GROUP
   iptables -w -N "$chain"
   iptables -w -A "$chain" -m conntrack --ctstate ESTABLISHED,RELATED,INVALID -j RETURN
   iptables -w -A "$chain" -m iprange --dst-range "$range" -j RETURN
-  iptables -w -A "$chain" -p tcp --dport "$http_port" -j REJECT --reject-with tcp-reset
-  iptables -w -A "$chain" -p tcp --dport "$registry_port" -j REJECT --reject-with tcp-reset
+  refuse --dport "$http_port"
+  refuse --dport "$registry_port"
   # The worker's Temporal server and tunnels, and the subnets of pods and Services, which serve.sh keeps inside the lab.
   for inside in 127.0.0.0/8 10.96.0.0/12 10.244.0.0/16; do iptables -w -A "$chain" -d "$inside" -j RETURN; done
   # The cluster's DNS servers probe the hosts' name server, which does not exist.
   iptables -w -A "$chain" -p tcp --dport 53 -j DROP
-  iptables -w -A "$chain" -p tcp --syn -j REJECT --reject-with tcp-reset
+  refuse --syn
   iptables -w -A "$chain" -p udp -j DROP
   iptables -w -I DOCKER-USER -m iprange --src-range "$range" -j "$chain"
   iptables -w -I INPUT -m iprange --src-range "$range" -j "$chain"
@@ -45,7 +47,7 @@ on() { # GROUP
 case ${1:-} in
   on) on "${2:?a group ID}" ;;
   off) off ;;
-  attempts) iptables -w -vxnL "$chain" | awk '$3 == "REJECT" {sum += $1} END {print sum + 0}' ;;
+  attempts) sed 's/^src=//; s/ .*//' "/proc/net/xt_recent/$chain" ;;
   *)
     sed -n '3,5p' "$0" >&2
     exit 2

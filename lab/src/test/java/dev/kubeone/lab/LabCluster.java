@@ -220,9 +220,9 @@ public final class LabCluster implements AutoCloseable {
         replaceWorker();
     }
 
-    /** Returns how many connections across the air gap have been attempted. */
-    public int attemptsAcrossAirGap() {
-        return Integer.parseInt(hosts.lab("air-gap", "attempts").strip());
+    /** Returns the addresses across the air gap to which a connection has been attempted. */
+    public List<String> attemptsAcrossAirGap() {
+        return hosts.lab("air-gap", "attempts").lines().toList();
     }
 
     /** Sends SIGKILL to the most recently started worker. Its jobs continue to run on the hosts. */

@@ -15,7 +15,7 @@ final class InstallHardened extends Scenario {
     void run() {
         var site = new OfflineSite(lab, cluster);
         site.createBundle();
-        openAirGap();
+        lab.openAirGap();
         cluster.all().forEach(site::requirePassword);
         cluster.version(Chain.CURRENT);
         cluster.change("features: {cisHardening: {enable: true}}");
@@ -27,6 +27,9 @@ final class InstallHardened extends Scenario {
         assertThat(client("apply", "-y").mustExit(BLOCKED).output())
                 .contains("[VirtualIpUsable]", "in none of the host's subnets");
 
+        assertThat(lab.attemptsAcrossAirGap()).as("the probe of that address").containsExactly("192.0.2.100");
+        refuseDownload();
+
         cluster.endpoint("virtualIP: " + cluster.address(9));
         installWithKilledWorker();
         assertHardened(hosts);
@@ -34,11 +37,10 @@ final class InstallHardened extends Scenario {
         site.assertNothingWasDownloaded();
     }
 
-    /** Shows that attempts are counted, then starts the count again. */
-    private void openAirGap() {
-        lab.openAirGap();
+    /** Shows that a download is refused and recorded, then clears the record. */
+    private void refuseDownload() {
         hosts.tryOnHost(controlPlane(1), "curl -sS https://registry.k8s.io/v2/").mustExit(7);
-        assertThat(lab.attemptsAcrossAirGap()).isPositive();
+        assertThat(lab.attemptsAcrossAirGap()).hasSize(2);
         lab.openAirGap();
     }
 

@@ -79,6 +79,6 @@ record OfflineSite(LabCluster lab, ChangingCluster cluster) {
     void assertNothingWasDownloaded() {
         assertThat(lab.attemptsAcrossAirGap())
                 .as("connections across the air gap")
-                .isZero();
+                .isEmpty();
     }
 }

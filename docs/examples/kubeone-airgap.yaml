@@ -1,4 +1,5 @@
 # An air-gapped cluster. Packages, binaries and images are downloaded from mirrors.
+# For a site without mirrors, see "Install without internet access" in the documentation.
 apiVersion: kubeone.k8c.io/v1beta2
 kind: KubeOneCluster
 name: airgap

@@ -10,6 +10,7 @@ packages:
   format: rpm
   holdsContainerd: false
   programs: {cmp: diffutils, cpio: cpio, curl: curl, diff: diffutils, gpg: gnupg2, gzip: gzip, openssl: openssl, tar: tar}
+  plugins: [python3-dnf-plugin-versionlock]
   repositories:
     kubernetes:
       file: /etc/yum.repos.d/kubeone-kubernetes.repo

@@ -75,7 +75,8 @@ class UpgradeOnSimulatedHostsTest {
                                 Features.steps().stream().map(Step::name).noneMatch(name::equals))
                         .filter(name -> !name.matches(
                                 "FetchUpdates|InstallUpdates|RebootHost|CheckBoot|CheckPodNetwork|RecordCompletion"))
-                        .filter(name -> !List.of("FindVersion", "CheckHttp", "CheckJob", "CheckNetworkPolicy")
+                        .filter(name -> !List.of(
+                                        "FindVersion", "CheckHttp", "CheckJob", "CheckNetworkPolicy", "PruneBundle")
                                 .contains(name))
                         .toList());
 

@@ -45,7 +45,10 @@ class OsFamilyNamesTest {
                         CHECKOUT.resolve(module + "/src/main/java"),
                         ".java",
                         line -> !line.startsWith("*") && name.matcher(line).find()))
-                .isEmpty();
+                // A bundle is created without a host, so Java has a reader for each format of repository index.
+                .singleElement()
+                .asString()
+                .contains("BundleSystem.java", "format.equals(\"deb\")");
     }
 
     @Test

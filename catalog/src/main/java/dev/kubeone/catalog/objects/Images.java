@@ -26,18 +26,6 @@ public final class Images {
         return registry.isEmpty() ? image : registry + "/" + image.substring(image.indexOf('/') + 1);
     }
 
-    /** Returns the name under which containerd stores an image, such as docker.io/library/nginx:latest for nginx. */
-    public static String fullName(String image) {
-        var hasRegistry = image.matches("(localhost|[^/]*[.:][^/]*)/.*");
-        var name = (hasRegistry ? image : "docker.io/" + image)
-                .replaceFirst("^index\\.docker\\.io/", "docker.io/")
-                .replaceFirst("^docker\\.io/(?=[^/]*$)", "docker.io/library/");
-        if (name.contains("@")) {
-            return name.replaceFirst(":[^/:@]*@", "@");
-        }
-        return name.matches(".*:[^/]*") ? name : name + ":latest";
-    }
-
     /** A CustomResourceDefinition only describes image fields and references no images. */
     private static boolean mayName(KubeObject object) {
         return !object.kind().equals("CustomResourceDefinition");

@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /**
  * The directory of an OS family, containing {@code family.yaml} and the family-specific scripts. {@code <Step>.sh} is
- * prepended to the step's generic script, and {@code functions.sh} to every script of the family.
+ * prepended to the step's generic script, and {@code functions.sh} and {@code keys.sh} to every script of the family.
  */
 public final class FamilyDirectory {
     private static final String DIRECTORIES = "/catalog/os/";

@@ -83,6 +83,7 @@ final class FamilyFile {
                 section.text("format"),
                 section.flag("holdsContainerd"),
                 programs(section.section("programs")),
+                section.has("plugins") ? section.texts("plugins") : List.of(),
                 repositories(section.section("repositories")),
                 section.has("proxy")
                         ? Optional.of(template(section.section("proxy"), PROXY_PLACEHOLDERS))

@@ -40,9 +40,7 @@ import picocli.CommandLine.Spec;
                     + "were copied.",
             "Addon images are copied only if their registry is written as {{ Registry \"docker.io\" }}. "
                     + "Configure proxies and mirrors in $HOME/.config/containers/registries.conf.",
-            "For an air-gapped site, copy to a local registry:2 container, transfer its /var/lib/registry "
-                    + "volume, and start a registry with that volume at the site. Component manifests are built "
-                    + "in; use packageSources for packages and local chart paths for Helm releases."
+            "For a site that has no registry, use bundle create instead."
         },
         footer = {
             "",

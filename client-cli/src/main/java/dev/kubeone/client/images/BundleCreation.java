@@ -87,7 +87,7 @@ public record BundleCreation(ConsoleContext console, ManifestFile file, PackageS
                         "create the bundle",
                         "",
                         "kubeone-worker, which renders charts and addons, was not found",
-                        "run the kubeone-client of a complete installation, or set KUBEONE_HOME"));
+                        "use the client of a complete installation, or set KUBEONE_HOME"));
         var builder = new ProcessBuilder(worker.toString(), "--prepare-bundle").redirectErrorStream(true);
         builder.environment().putAll(console.environment());
         var process = builder.start();

@@ -56,10 +56,10 @@ final class PlantedSecrets {
             clusterNetwork: {cni: {external: {}}}
             controlPlane:
               hosts:
-                - {publicAddress: 192.0.2.11, hostname: cp-1, sshPrivateKeyFile: id, sshPrivateKeyPassphrase: env:P}
+                - {publicAddress: 192.0.2.11, hostname: cp-1, sshPrivateKeyFile: id, sshPrivateKeyPassphrase: env:P, sudoPassword: env:P}
             staticWorkers:
               hosts:
-                - {publicAddress: 192.0.2.12, hostname: w-1, sshPrivateKeyFile: id, sshPrivateKeyPassphrase: env:P}
+                - {publicAddress: 192.0.2.12, hostname: w-1, sshPrivateKeyFile: id, sshPrivateKeyPassphrase: env:P, sudoPassword: env:P}
             containerRuntime:
               containerd:
                 registries:

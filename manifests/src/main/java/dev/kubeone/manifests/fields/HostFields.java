@@ -144,7 +144,6 @@ final class HostFields {
                 SSH_CERT_FILE,
                 SSH_HOST_PUBLIC_KEY,
                 SSH_AGENT_SOCKET,
-                SUDO_PASSWORD,
                 BASTION,
                 BASTION_PORT,
                 BASTION_USER,
@@ -156,7 +155,8 @@ final class HostFields {
                 LABELS,
                 ANNOTATIONS,
                 KUBELET,
-                OPERATING_SYSTEM);
+                OPERATING_SYSTEM,
+                SUDO_PASSWORD);
     }
 
     private static HostConfig host(Values v, List<Taint> taints) {

@@ -82,7 +82,8 @@ class FieldTablesTest {
     void everyFieldIsOneOfKubeOnesOrKnownAsOurs() {
         Set<String> strangers = new TreeSet<>();
         leaves(ClusterFields.SHAPE, "").stream()
-                .filter(leaf -> OURS.stream().noneMatch(leaf::startsWith) && !leaf.endsWith("sshPrivateKeyPassphrase"))
+                .filter(leaf -> OURS.stream().noneMatch(leaf::startsWith)
+                        && !leaf.matches(".*[.](sshPrivateKeyPassphrase|sudoPassword)"))
                 .filter(leaf -> !leaf.matches(
                         ".*[.](podPidsLimit|extraConfig|(extraArgs|extraEnvs|extraVolumes|patches)\\[].*)"))
                 .filter(leaf -> !UpstreamFields.leaves().contains(leaf))

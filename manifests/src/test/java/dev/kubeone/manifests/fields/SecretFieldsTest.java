@@ -11,7 +11,9 @@ class SecretFieldsTest {
         assertThat(SecretFields.patterns())
                 .containsExactly(
                         "controlPlane.hosts[].sshPrivateKeyPassphrase",
+                        "controlPlane.hosts[].sudoPassword",
                         "staticWorkers.hosts[].sshPrivateKeyPassphrase",
+                        "staticWorkers.hosts[].sudoPassword",
                         "cloudProvider.cloudConfig",
                         "cloudProvider.csiConfig",
                         "containerRuntime.containerd.registries{}.auth.username",

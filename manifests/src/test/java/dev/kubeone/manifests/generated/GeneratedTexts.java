@@ -68,6 +68,10 @@ final class GeneratedTexts {
         texts.put(
                 TextCheck.DATA_OBJECT,
                 random -> pick(random, List.of("Namespace/shop", "PersistentVolumeClaim/shop/data")));
+        texts.put(
+                TextCheck.DIGEST,
+                random -> "sha256:" + "%016x".formatted(random.nextLong()).repeat(4));
+        texts.put(TextCheck.SYSTEM, random -> pick(random, List.of("debian-bookworm", "ubuntu-noble", "rocky-9")));
         texts.put(TextCheck.CLUSTER_NAME, GeneratedTexts::domain);
         texts.put(TextCheck.HOSTNAME, GeneratedTexts::domain);
         texts.put(TextCheck.ADDRESS, GeneratedTexts::address);

@@ -43,8 +43,8 @@ class ManifestValuesTest {
     void findsEverySecretFieldOfTheSchema() {
         var read = ManifestReader.of(HEADER + """
                 cloudProvider: {vsphere: {}, external: true, cloudConfig: "env:x", csiConfig: "env:x"}
-                controlPlane: {hosts: [{publicAddress: 192.0.2.1, sshPrivateKeyFile: id, sshPrivateKeyPassphrase: "env:x"}]}
-                staticWorkers: {hosts: [{publicAddress: 192.0.2.2, sshPrivateKeyFile: id, sshPrivateKeyPassphrase: "env:x"}]}
+                controlPlane: {hosts: [{publicAddress: 192.0.2.1, sshPrivateKeyFile: id, sshPrivateKeyPassphrase: "env:x", sudoPassword: "env:x"}]}
+                staticWorkers: {hosts: [{publicAddress: 192.0.2.2, sshPrivateKeyFile: id, sshPrivateKeyPassphrase: "env:x", sudoPassword: "env:x"}]}
                 containerRuntime:
                   containerd:
                     registries:

@@ -95,9 +95,7 @@ record HostShare(ClusterView view, HostView host, BundleContents contents) {
         if (host.controlPlane() && view.manifest().apiEndpoint().builtIn()) {
             names.addAll(List.of("haproxy", "keepalived"));
         }
-        if (BundleSystem.of(host.facts().os()).filter(system -> !system.deb()).isPresent()) {
-            names.add("python3-dnf-plugin-versionlock");
-        }
+        host.family().packages().ifPresent(manager -> names.addAll(manager.plugins()));
         return List.copyOf(names);
     }
 

@@ -1,7 +1,6 @@
 package dev.kubeone.steps.bundle;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.kubeone.catalog.objects.Images;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.images.ClusterImage;
@@ -38,10 +37,10 @@ public record NeededImages(List<String> names, List<String> alwaysPulled) {
     public static NeededImages of(DesiredCluster desired, Function<HelmRelease, Optional<byte[]>> charts) {
         var manifest = desired.manifest();
         var names = new TreeSet<>(ofRelease(manifest, manifest.versions().kubernetes()));
-        ClusterImages.of(manifest).forEach(image -> names.add(Images.fullName(image.image())));
+        ClusterImages.of(manifest).forEach(image -> names.add(ImageVersions.fullName(image.image())));
         Stream.ofNullable(manifest.packageSources().bundle())
                 .flatMap(bundle -> bundle.images().stream())
-                .forEach(image -> names.add(Images.fullName(image)));
+                .forEach(image -> names.add(ImageVersions.fullName(image)));
         var always = new TreeSet<String>();
         var components = desired.components().of(manifest, desired.files()).stream()
                 .flatMap(set -> set.objects().stream())
@@ -71,7 +70,7 @@ public record NeededImages(List<String> names, List<String> alwaysPulled) {
                         && !repository.equals(KubernetesReleases.REGISTRY)
                         && ImageVersions.name(image).equals("coredns"))
                 .map(image -> repository + image.substring(image.lastIndexOf('/')));
-        return Stream.concat(base.stream(), dns).map(Images::fullName).toList();
+        return Stream.concat(base.stream(), dns).map(ImageVersions::fullName).toList();
     }
 
     static boolean onlyOnControlPlanes(KubeOneCluster manifest, String version, String image) {
@@ -82,10 +81,12 @@ public record NeededImages(List<String> names, List<String> alwaysPulled) {
     private static void collect(JsonNode tree, boolean container, Set<String> names, Runnable alwaysPulled) {
         var image = tree.path("image").isTextual() ? tree.path("image").asText() : "";
         if (container ? !image.isEmpty() : REFERENCE.matcher(image).matches()) {
-            names.add(Images.fullName(image));
+            names.add(ImageVersions.fullName(image));
             var policy = tree.path("imagePullPolicy").asText("");
             if (policy.equals("Always")
-                    || (container && policy.isEmpty() && Images.fullName(image).endsWith(":latest"))) {
+                    || (container
+                            && policy.isEmpty()
+                            && ImageVersions.fullName(image).endsWith(":latest"))) {
                 alwaysPulled.run();
             }
         }

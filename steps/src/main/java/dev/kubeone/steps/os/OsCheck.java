@@ -95,9 +95,8 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
                 (view, host) -> host.facts().machine().root()
                         ? Optional.empty()
                         : Problem.of(
-                                "user " + host.config().sshUsername()
-                                        + " is not root and cannot sudo without a password",
-                                "give the user passwordless sudo, or set sshUsername"));
+                                "user " + host.config().sshUsername() + " is not root and cannot use sudo",
+                                "allow the user to use sudo, set sudoPassword if it requires one, or set sshUsername"));
     }
 
     /** The workflow ID locks a cluster only within one Temporal server. A run of another server shows only on the hosts. */

@@ -20,6 +20,7 @@ final class FamilyScripts {
     private static final String CHOSEN = "family/chosen-on-host/";
     private static final String DATA = "data";
     private static final String FUNCTIONS = "functions";
+    private static final String KEYS = "keys";
 
     private FamilyScripts() {}
 
@@ -33,7 +34,8 @@ final class FamilyScripts {
         var packages = OsCatalog.shipped().families().stream()
                 .anyMatch(each -> each.name().equals(family) && each.packages().isPresent());
         return Stream.concat(
-                        Stream.of(own(family, DATA), own(family, FUNCTIONS)).filter(ScriptFiles::exists),
+                        Stream.of(own(family, DATA), own(family, FUNCTIONS), own(family, KEYS))
+                                .filter(ScriptFiles::exists),
                         packages ? Stream.of("packages/signing-key.sh") : Stream.empty())
                 .toList();
     }
@@ -76,7 +78,7 @@ final class FamilyScripts {
 
     private static String all(OsFamily family, String step) {
         var directory = FamilyDirectory.shipped(family.name());
-        return Stream.of(DATA, FUNCTIONS, step)
+        return Stream.of(DATA, FUNCTIONS, KEYS, step)
                 .flatMap(script -> text(directory, script).stream())
                 .collect(Collectors.joining("\n"));
     }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Compares the versions in image tags. */
+/** Reads the names of images, and compares the versions in their tags. */
 public final class ImageVersions {
     private static final Pattern TAG = Pattern.compile("[^@]*:v?(\\d{1,9}(\\.\\d{1,9})+)[^:/@]*(@.*)?");
 
@@ -13,6 +13,18 @@ public final class ImageVersions {
     /** Returns the last part of the image's repository, which is the same in every registry. */
     public static String name(String image) {
         return image.replaceFirst("@.*", "").replaceFirst(".*/", "").replaceFirst(":.*", "");
+    }
+
+    /** Returns the name under which containerd stores an image, such as docker.io/library/nginx:latest for nginx. */
+    public static String fullName(String image) {
+        var hasRegistry = image.matches("(localhost|[^/]*[.:][^/]*)/.*");
+        var name = (hasRegistry ? image : "docker.io/" + image)
+                .replaceFirst("^index\\.docker\\.io/", "docker.io/")
+                .replaceFirst("^docker\\.io/(?=[^/]*$)", "docker.io/library/");
+        if (name.contains("@")) {
+            return name.replaceFirst(":[^/:@]*@", "@");
+        }
+        return name.matches(".*:[^/]*") ? name : name + ":latest";
     }
 
     /** False if a tag is not a version. Numbers that only one version has are not compared. */

@@ -2,7 +2,6 @@ package dev.kubeone.steps.bundle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.catalog.objects.Images;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.manifests.bundle.Blob;
 import dev.kubeone.manifests.bundle.BundleContents;
@@ -29,6 +28,7 @@ import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.planner.Planner;
 import dev.kubeone.steps.runtime.ContainerdVersion;
+import dev.kubeone.steps.step.ImageVersions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -364,6 +364,6 @@ class BundlePlanTest {
         "quay.io/team/web@sha256:abc, quay.io/team/web@sha256:abc"
     })
     void imagesAreNamedAsContainerdDoes(String written, String stored) {
-        assertThat(Images.fullName(written)).isEqualTo(stored);
+        assertThat(ImageVersions.fullName(written)).isEqualTo(stored);
     }
 }

@@ -7,7 +7,7 @@ import org.awaitility.Awaitility;
 
 /** The kubelet collects every unused image that it can, and a host reboots, both without a worker. A deleted image is pushed again. */
 final class LoseImages extends Scenario {
-    private static final String IMAGES = "ctr -n k8s.io images ";
+    private static final String IMAGES = "CONTAINERD_SUPPRESS_DEPRECATION_WARNINGS=1 ctr -n k8s.io images ";
     private static final String PUSHED = IMAGES + "ls -q 'labels.\"kubeone.k8c.io/bundle\"'";
     private static final String UNPINNED = "example.test/unpinned:1";
     private static final String DROP_IN = "/run/systemd/system/kubelet.service.d/zz-collect.conf";

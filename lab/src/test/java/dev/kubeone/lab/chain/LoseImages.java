@@ -12,7 +12,7 @@ final class LoseImages extends Scenario {
     private static final String UNPINNED = "example.test/unpinned:1";
     private static final String DROP_IN = "/run/systemd/system/kubelet.service.d/zz-collect.conf";
 
-    /** Imports an image without layers, and restarts the kubelet with thresholds that it can never meet. */
+    /** Imports an image without layers, and gives the kubelet thresholds that it can never meet. */
     private static final String COLLECT = """
             set -e
             cd "$(mktemp -d)"
@@ -24,7 +24,6 @@ final class LoseImages extends Scenario {
             Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml --image-gc-high-threshold=1 --image-gc-low-threshold=0 --minimum-image-ttl-duration=0s --eviction-hard=memory.available<100Mi"
             END
             systemctl daemon-reload
-            systemctl restart kubelet
             """.formatted(UNPINNED, DROP_IN);
 
     @Override
@@ -39,10 +38,12 @@ final class LoseImages extends Scenario {
         lab.killWorker();
 
         hosts.onHost(host, COLLECT);
+        // The kubelet collects at its start and then every five minutes, and skips an image that it has only just
+        // noticed.
         Awaitility.await("the garbage collection")
-                .atMost(Duration.ofMinutes(6))
-                .pollInterval(Duration.ofSeconds(1))
-                .until(() -> !hosts.onHost(host, IMAGES + "ls -q").contains(UNPINNED)
+                .atMost(Duration.ofMinutes(3))
+                .until(() -> !hosts.onHost(host, "systemctl restart kubelet; sleep 10; " + IMAGES + "ls -q")
+                                .contains(UNPINNED)
                         && hosts.onHost(host, "journalctl -u kubelet -o cat").contains("garbage collection failed"));
         assertThat(hosts.onHost(host, PUSHED)).isEqualTo(pushed);
 

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,9 +28,6 @@ public record NeededImages(List<String> names, List<String> alwaysPulled) {
     private static final Set<String> CONTAINERS = Set.of("containers", "initContainers");
     private static final Set<String> OF_CONTROL_PLANES =
             Set.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd");
-
-    /** Outside a container, a field named "image" can also name a disk image or a part of a reference. */
-    private static final Pattern REFERENCE = Pattern.compile("[\\w.:-]+/[\\w./-]+[:@][\\w.:@-]+");
 
     /** @param charts see {@link ReleaseCharts#objects} */
     public static NeededImages of(DesiredCluster desired, Function<HelmRelease, Optional<byte[]>> charts) {
@@ -80,7 +76,8 @@ public record NeededImages(List<String> names, List<String> alwaysPulled) {
 
     private static void collect(JsonNode tree, boolean container, Set<String> names, Runnable alwaysPulled) {
         var image = tree.path("image").isTextual() ? tree.path("image").asText() : "";
-        if (container ? !image.isEmpty() : REFERENCE.matcher(image).matches()) {
+        // Outside a container, a field named "image" can also name a disk image or a part of a reference.
+        if (container ? !image.isEmpty() : ImageVersions.isQualified(image)) {
             names.add(ImageVersions.fullName(image));
             var policy = tree.path("imagePullPolicy").asText("");
             if (policy.equals("Always")

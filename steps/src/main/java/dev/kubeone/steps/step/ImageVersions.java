@@ -27,6 +27,11 @@ public final class ImageVersions {
         return name.matches(".*:[^/]*") ? name : name + ":latest";
     }
 
+    /** Whether the text is a reference with a path, and with a tag or a digest. */
+    public static boolean isQualified(String text) {
+        return text.matches("[\\w.:-]+/[\\w./-]+[:@][\\w.:@-]+");
+    }
+
     /** False if a tag is not a version. Numbers that only one version has are not compared. */
     public static boolean isNewer(String image, String other) {
         var one = numbers(image);

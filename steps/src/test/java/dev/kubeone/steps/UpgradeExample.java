@@ -13,6 +13,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.StaticWorkers;
 import dev.kubeone.model.manifest.UpgradeGates;
 import dev.kubeone.model.manifest.UpgradePolicy;
 import dev.kubeone.model.manifest.Versions;
@@ -172,6 +173,13 @@ public final class UpgradeExample {
         var policy = manifest.upgrade().toBuilder().gates(gates).build();
         manifest = manifest.toBuilder().upgrade(policy).build();
         return this;
+    }
+
+    public UpgradeExample secondWorker(String version) {
+        var first = manifest.staticWorkers().hosts().get(0);
+        manifest = manifest.withHosts(
+                manifest.controlPlane(), new StaticWorkers(List.of(first, first.at("w-2", "192.0.2.15", ""))));
+        return kubelet("w-2", version);
     }
 
     public UpgradeExample foreignWorker(String name, String version) {

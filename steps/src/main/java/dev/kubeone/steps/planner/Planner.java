@@ -57,6 +57,8 @@ public final class Planner {
                 .flatMap(stage -> stage.lanes().stream())
                 .flatMap(lane -> lane.steps().stream())
                 .toList();
+        // The workloads of a cluster that is being removed cannot become available again.
+        var stages = kind.removesCluster() ? outline.stages() : GatesBetweenDrains.addedTo(outline.stages(), view);
         var unsigned = PlanBuilder.builder()
                 .kind(kind)
                 .action(operation.action(kind, view, steps))
@@ -68,11 +70,7 @@ public final class Planner {
                         .toList())
                 .stages(
                         proceeds
-                                ? completion.stages(
-                                        requested,
-                                        view,
-                                        new DrainHooks(view, kind)
-                                                .addedTo(GatesBetweenDrains.addedTo(outline.stages(), view)))
+                                ? completion.stages(requested, view, new DrainHooks(view, kind).addedTo(stages))
                                 : List.of())
                 .kept(outline.kept())
                 .blockers(blockers)

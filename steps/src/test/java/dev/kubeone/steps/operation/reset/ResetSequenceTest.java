@@ -68,6 +68,14 @@ class ResetSequenceTest {
     }
 
     @Test
+    void awaitsNoWorkloadsBetweenDrains() {
+        assertThat(steps(whole().secondWorker(VERSION).wanted()))
+                .extracting(PlannedStep::id)
+                .contains("w-1/DrainNode", "w-2/DrainNode")
+                .noneMatch(id -> id.contains("Check"));
+    }
+
+    @Test
     void resetsPartialInstalls() {
         var begun = ClusterState.NONE.toBuilder().owner("demo").build();
         var facts = Example.facts(

@@ -26,7 +26,7 @@ final class BlobPush {
 
     static final Script SCRIPT = Script.file("bundle/receive-blobs.sh").with("bundle/stock.sh");
 
-    private static final long NANOS_BETWEEN_REPORTS = Duration.ofSeconds(2).toNanos();
+    private static final long NANOS_BETWEEN_REPORTS = Duration.ofSeconds(3).toNanos();
 
     private final StepContext context;
     private final BundleFile bundle;
@@ -59,6 +59,7 @@ final class BlobPush {
                     .line("pushing " + Blob.megabytes(total)
                             + (present > 0 ? "; the host already has " + Blob.megabytes(present) : ""));
             upload(missing);
+            context.progress().line("the host has verified what it received");
         }
         var result = job.get();
         return new StepResult(
@@ -104,7 +105,10 @@ final class BlobPush {
         var now = context.progress().time().nanos();
         if (now - reportedAt > NANOS_BETWEEN_REPORTS) {
             reportedAt = now;
-            context.progress().line("pushed " + Blob.megabytes(sent) + " of " + Blob.megabytes(total));
+            // Clients show a step's output only while it reports a wait.
+            context.progress()
+                    .line("kubeone: still waiting for the transfer: " + Blob.megabytes(sent) + " of "
+                            + Blob.megabytes(total) + " pushed");
         }
     }
 }

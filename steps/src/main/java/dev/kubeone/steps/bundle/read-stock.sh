@@ -9,7 +9,11 @@
 # Effect:  none
 # shellcheck disable=SC2154 # of stock.sh
 
-if [[ -d $stock/packages ]]; then find "$stock/packages" -mindepth 2 -type f -printf 'package %P\ncomplete %h\n' | sed 's|^complete .*/|complete |'; fi
+if [[ -d $stock/packages ]]; then
+  # The directory also has the package manager's index.
+  find "$stock/packages" -type f -regextype posix-extended -regex '.*/[0-9a-f]{64}/[^/]+' -printf 'package %P\ncomplete %h\n' |
+    sed 's|^complete .*/|complete |'
+fi
 if [[ -d $partial ]]; then find "$partial" -type f -printf 'received %f %s\n'; fi
 if [[ -d $incoming ]]; then find "$incoming" -type f -printf 'complete %f\n'; fi
 

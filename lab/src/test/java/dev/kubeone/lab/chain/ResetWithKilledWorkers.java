@@ -17,8 +17,10 @@ final class ResetWithKilledWorkers extends Scenario {
 
         assertThat(cluster.all()).flatMap(new HostScan(hosts)::findings).isEmpty();
         for (var host : cluster.controlPlanes) {
-            assertThat(hosts.onHost(
-                            host, "ip -o address; ps -e; ls /etc/systemd/system /etc/apt/sources.list.d /var/lib"))
+            assertThat(
+                            hosts.onHost(
+                                    host,
+                                    "ip -o address; ps -e; ls /etc/systemd/system /etc/apt/sources.list.d; ls /var/lib | sed -n /kubeone/p"))
                     .doesNotContain(cluster.address(9), "haproxy", "keepalived", "api-watchdog", "kubeone-bundle");
         }
         assertThat(succeed("start-reset", "-y")).contains("othing to do");

@@ -43,7 +43,7 @@ public record HostStock(
     static final Script SCRIPT =
             Script.file("bundle/read-stock.sh").with("bundle/stock.sh").knowing("bundle");
 
-    private static final Duration LIMIT = Duration.ofSeconds(120);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /**
      * @param required packages of the distribution

@@ -104,7 +104,7 @@ final class ExecChannel implements Shell.Channel {
 
     @Override
     public OutputStream stdin() {
-        return command.getOutputStream();
+        return new ChannelOutput(command, command.getOutputStream());
     }
 
     @Override

@@ -127,8 +127,8 @@ final class SshDialer {
             // Otherwise a small packet waits for a round trip whenever another channel has just sent one.
             client.getSocket().setTcpNoDelay(true);
         } else {
-            client.connectVia(
-                    bastions.apply(at.bastion()).opened(bastion -> bastion.newDirectConnection(at.host(), at.port())));
+            client.connectVia(bastions.apply(at.bastion())
+                    .opened(bastion -> ChannelOutput.forward(bastion, at.host(), at.port())));
         }
     }
 

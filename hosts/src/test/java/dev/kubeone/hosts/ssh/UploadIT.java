@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UploadIT extends SshTestBase {
 
@@ -46,9 +48,11 @@ class UploadIT extends SshTestBase {
         assertThat(result.stdout()).startsWith(HexFormat.of().formatHex(digest.digest()));
     }
 
-    @Test
-    void reportsTheErrorOfACommandThatStopsReading() {
-        var result = upload("echo 'disk full' >&2; exit 3", sink -> write(sink, 64));
+    /** With a delay, the channel's window is full when the command exits. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void reportsTheErrorOfACommandThatStopsReading(int delay) {
+        var result = upload("sleep " + delay + "; echo 'disk full' >&2; exit 3", sink -> write(sink, 64));
 
         assertThat(result.exitCode()).isEqualTo(3);
         assertThat(result.stderr()).isEqualTo("disk full\n");

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.bundle;
 
+import dev.kubeone.catalog.releases.KubernetesVersion;
 import dev.kubeone.manifests.bundle.Blob;
 import dev.kubeone.manifests.bundle.BundleContents;
 import dev.kubeone.model.manifest.DynamicWorker;
@@ -13,6 +14,7 @@ import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.steps.versions.UpgradePath;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -72,11 +74,10 @@ public final class BundleGuards {
                     .filter(version -> !contents.versions().contains(version))
                     .toList();
             if (!absent.isEmpty()) {
-                var from = versions.size() > 1 ? " --from " + versions.get(0) : "";
                 return Problem.of(
                         "the bundle is for Kubernetes " + String.join(", ", contents.versions())
                                 + ", but the run needs " + String.join(", ", absent),
-                        CREATE.replace("create", "create" + from));
+                        create(view));
             }
             var charts = view.manifest().helmReleases().stream()
                     .filter(release ->
@@ -89,8 +90,19 @@ public final class BundleGuards {
                     .distinct()
                     .filter(name -> contents.image(name).isEmpty());
             return listed(Stream.concat(charts, images).toList())
-                    .map(list -> new Problem("the bundle lacks " + list, CREATE));
+                    .map(list -> new Problem("the bundle lacks " + list, create(view)));
         });
+    }
+
+    /** During an upgrade, the bundle must start at the oldest running version. */
+    private static String create(ClusterView view) {
+        return view.controlPlanes().stream()
+                .flatMap(host ->
+                        KubernetesVersion.parse(host.facts().components().version("kube-apiserver")).stream())
+                .min(Comparator.naturalOrder())
+                .filter(oldest -> !oldest.toString().equals(view.version()))
+                .map(oldest -> CREATE.replace("create", "create --from " + oldest))
+                .orElse(CREATE);
     }
 
     private static Optional<Problem> alwaysPulled(KubeOneCluster manifest, NeededImages needed) {
@@ -130,13 +142,14 @@ public final class BundleGuards {
             return Problem.of(
                     "the bundle is for " + String.join(", ", contents.systems()) + ", but the host runs "
                             + share.system(),
-                    "add " + share.system() + " to packageSources.bundle.systems, then " + CREATE);
+                    "add " + share.system() + " to packageSources.bundle.systems, then " + create(share.view()));
         }
         if (!contents.architectures().contains(share.architecture())) {
             return Problem.of(
                     "the bundle is for " + String.join(", ", contents.architectures()) + ", but the host is "
                             + share.architecture(),
-                    "add " + share.architecture() + " to packageSources.bundle.architectures, then " + CREATE);
+                    "add " + share.architecture() + " to packageSources.bundle.architectures, then "
+                            + create(share.view()));
         }
         var wanted = ContainerdVersion.wanted(share.view(), host);
         var offered = share.packages().stream()
@@ -147,7 +160,7 @@ public final class BundleGuards {
                 ? Optional.empty()
                 : Problem.of(
                         "the host needs containerd " + wanted + ", which the bundle lacks",
-                        "set packageSources.containerd.version to \"" + wanted + "\", then " + CREATE);
+                        "set packageSources.containerd.version to \"" + wanted + "\", then " + create(share.view()));
     }
 
     /** A host that the bundle does not fit has that problem first. */
@@ -165,7 +178,7 @@ public final class BundleGuards {
                         "these packages are not installed, not in the bundle, and not in a repository that the host can reach: "
                                 + String.join(", ", stock.unavailable()).replace("|", " or "),
                         "install them, or put them with their dependencies into the directory packageSources.bundle.packages."
-                                + share.system() + ", then " + CREATE);
+                                + share.system() + ", then " + create(share.view()));
     }
 
     private static Optional<Problem> space(HostShare share, HostStock stock) {

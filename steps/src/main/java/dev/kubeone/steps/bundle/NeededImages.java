@@ -10,7 +10,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.Versions;
 import dev.kubeone.steps.helm.ReleaseCharts;
 import dev.kubeone.steps.plan.DesiredCluster;
-import dev.kubeone.steps.step.ImageVersions;
+import dev.kubeone.steps.step.ImageNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,10 +33,10 @@ public record NeededImages(List<String> names, List<String> alwaysPulled) {
     public static NeededImages of(DesiredCluster desired, Function<HelmRelease, Optional<byte[]>> charts) {
         var manifest = desired.manifest();
         var names = new TreeSet<>(ofRelease(manifest, manifest.versions().kubernetes()));
-        ClusterImages.of(manifest).forEach(image -> names.add(ImageVersions.fullName(image.image())));
+        ClusterImages.of(manifest).forEach(image -> names.add(ImageNames.fullName(image.image())));
         Stream.ofNullable(manifest.packageSources().bundle())
                 .flatMap(bundle -> bundle.images().stream())
-                .forEach(image -> names.add(ImageVersions.fullName(image)));
+                .forEach(image -> names.add(ImageNames.fullName(image)));
         var always = new TreeSet<String>();
         var components = desired.components().of(manifest, desired.files()).stream()
                 .flatMap(set -> set.objects().stream())
@@ -64,26 +64,26 @@ public record NeededImages(List<String> names, List<String> alwaysPulled) {
         var dns = base.stream()
                 .filter(image -> !repository.isEmpty()
                         && !repository.equals(KubernetesReleases.REGISTRY)
-                        && ImageVersions.name(image).equals("coredns"))
+                        && ImageNames.name(image).equals("coredns"))
                 .map(image -> repository + image.substring(image.lastIndexOf('/')));
-        return Stream.concat(base.stream(), dns).map(ImageVersions::fullName).toList();
+        return Stream.concat(base.stream(), dns).map(ImageNames::fullName).toList();
     }
 
     static boolean onlyOnControlPlanes(KubeOneCluster manifest, String version, String image) {
-        return OF_CONTROL_PLANES.contains(ImageVersions.name(image))
+        return OF_CONTROL_PLANES.contains(ImageNames.name(image))
                 && ofRelease(manifest, version).contains(image);
     }
 
     private static void collect(JsonNode tree, boolean container, Set<String> names, Runnable alwaysPulled) {
         var image = tree.path("image").isTextual() ? tree.path("image").asText() : "";
         // Outside a container, a field named "image" can also name a disk image or a part of a reference.
-        if (container ? !image.isEmpty() : ImageVersions.isQualified(image)) {
-            names.add(ImageVersions.fullName(image));
+        if (container ? !image.isEmpty() : ImageNames.isQualified(image)) {
+            names.add(ImageNames.fullName(image));
             var policy = tree.path("imagePullPolicy").asText("");
             if (policy.equals("Always")
                     || (container
                             && policy.isEmpty()
-                            && ImageVersions.fullName(image).endsWith(":latest"))) {
+                            && ImageNames.fullName(image).endsWith(":latest"))) {
                 alwaysPulled.run();
             }
         }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Gets the output of a chart's templates through its notes, which are all that the Helm library returns of a dry run. Its template
- * command is no alternative, because it lets {@code lookup} read the cluster of the user's kubeconfig.
+ * command cannot be used, because it lets {@code lookup} read the cluster of the user's kubeconfig.
  */
 final class ChartOutput {
     private static final JsonMapper JSON = new JsonMapper();

@@ -7,6 +7,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.runtime.ContainerdVersion;
+import dev.kubeone.steps.step.ImageNames;
 import dev.kubeone.steps.step.ImageVersions;
 import java.util.List;
 import java.util.Optional;
@@ -56,12 +57,11 @@ public final class NewerComponents implements Guard {
                         .filter(component -> view.components().stream()
                                 .anyMatch(set -> !set.own() && set.name().equals(component.name())))
                         .flatMap(component -> component.images(view.version(), "").values().stream()
-                                .filter(wanted -> !SIDECARS.matcher(ImageVersions.name(wanted))
+                                .filter(wanted -> !SIDECARS.matcher(ImageNames.name(wanted))
                                         .matches())
                                 .flatMap(wanted -> running.stream()
-                                        .filter(image ->
-                                                ImageVersions.name(image).equals(ImageVersions.name(wanted))
-                                                        && ImageVersions.isNewer(image, wanted))
+                                        .filter(image -> ImageNames.name(image).equals(ImageNames.name(wanted))
+                                                && ImageVersions.isNewer(image, wanted))
                                         .map(image -> new Problem(
                                                 component.name() + " would be downgraded from " + image + " to "
                                                         + wanted,

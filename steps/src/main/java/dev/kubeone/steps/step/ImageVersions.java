@@ -4,33 +4,11 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the names of images, and compares the versions in their tags. */
+/** Compares the versions in the tags of images. */
 public final class ImageVersions {
     private static final Pattern TAG = Pattern.compile("[^@]*:v?(\\d{1,9}(\\.\\d{1,9})+)[^:/@]*(@.*)?");
 
     private ImageVersions() {}
-
-    /** Returns the last part of the image's repository, which is the same in every registry. */
-    public static String name(String image) {
-        return image.replaceFirst("@.*", "").replaceFirst(".*/", "").replaceFirst(":.*", "");
-    }
-
-    /** Returns the name under which containerd stores an image, such as docker.io/library/nginx:latest for nginx. */
-    public static String fullName(String image) {
-        var hasRegistry = image.matches("(localhost|[^/]*[.:][^/]*)/.*");
-        var name = (hasRegistry ? image : "docker.io/" + image)
-                .replaceFirst("^index\\.docker\\.io/", "docker.io/")
-                .replaceFirst("^docker\\.io/(?=[^/]*$)", "docker.io/library/");
-        if (name.contains("@")) {
-            return name.replaceFirst(":[^/:@]*@", "@");
-        }
-        return name.matches(".*:[^/]*") ? name : name + ":latest";
-    }
-
-    /** Whether the text is a reference with a path, and with a tag or a digest. */
-    public static boolean isQualified(String text) {
-        return text.matches("[\\w.:-]+/[\\w./-]+[:@][\\w.:@-]+");
-    }
 
     /** False if a tag is not a version. Numbers that only one version has are not compared. */
     public static boolean isNewer(String image, String other) {

@@ -28,7 +28,6 @@ import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.planner.Planner;
 import dev.kubeone.steps.runtime.ContainerdVersion;
-import dev.kubeone.steps.step.ImageVersions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -218,15 +217,18 @@ class BundlePlanTest {
                 .contains("reach: ethtool →");
     }
 
-    @Test
-    void aBundleOfAnotherVersionIsRefusedWithTheFlagThatCoversThePath() {
-        running("1.34.4");
-        versions = List.of(TARGET);
+    @ParameterizedTest
+    @CsvSource({"1.34.4, 1.36.3, 1.35.4", "1.35.4, 1.35.4, 1.36.3"})
+    void aBundleOfAnotherVersionIsRefusedWithTheFlagThatCoversThePath(String running, String bundled, String absent) {
+        running(running);
+        versions = List.of(bundled);
 
         assertThat(blockers())
                 .singleElement()
                 .asString()
-                .contains("is for Kubernetes 1.36.3, but the run needs 1.35.4", "bundle create --from 1.35.4");
+                .contains(
+                        "is for Kubernetes " + bundled + ", but the run needs " + absent,
+                        "bundle create --from " + running);
     }
 
     @Test
@@ -351,19 +353,5 @@ class BundlePlanTest {
                 .filteredOn(name -> !name.startsWith("registry.k8s.io/"))
                 .containsExactly("docker.io/library/nginx:1.29", "example.com/hook:latest", "example.com/store:1", WEB);
         assertThat(needed.alwaysPulled()).containsExactly("Pod hook");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "nginx, docker.io/library/nginx:latest",
-        "index.docker.io/nginx:1, docker.io/library/nginx:1",
-        "team/web:1, docker.io/team/web:1",
-        "localhost/web, localhost/web:latest",
-        "registry:5000/web, registry:5000/web:latest",
-        "registry:5000/web:1@sha256:abc, registry:5000/web@sha256:abc",
-        "quay.io/team/web@sha256:abc, quay.io/team/web@sha256:abc"
-    })
-    void imagesAreNamedAsContainerdDoes(String written, String stored) {
-        assertThat(ImageVersions.fullName(written)).isEqualTo(stored);
     }
 }

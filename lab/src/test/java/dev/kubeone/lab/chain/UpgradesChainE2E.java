@@ -17,6 +17,7 @@ class UpgradesChainE2E extends Chain {
                 new UpgradeToNewest(),
                 new LoseImages(),
                 new AddHostFromBundle(),
+                new RecoverBehindAirGap(),
                 new ResetWithKilledWorkers());
     }
 }

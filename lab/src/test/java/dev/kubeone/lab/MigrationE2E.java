@@ -2,58 +2,127 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.steps.render.Yaml;
 import dev.kubeone.testing.Tier;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Continues with a cluster that the previous release installed, and whose API servers need a file of the user. */
+/** Continues with a cluster and a backup of the previous release. The cluster has kubelet settings, and its API servers need a file of the user. */
 @OnLabHosts.HighlyAvailable
 @Isolated("it measures availability")
 @Tag(Tier.RELEASE)
 class MigrationE2E {
     private static final String PREVIOUS_RELEASE = "9264df33";
+    private static final String NEXT_KUBERNETES = "1.34.3";
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
-    private static final String FLAGS =
-            "controlPlaneComponents: {apiServer: {flags: {authentication-config: " + FILE + "}}}\n";
+    private static final String SETTINGS = """
+            controlPlaneComponents: {apiServer: {flags: {authentication-config: %s}}}
+            kubeletConfig:
+              kubeReserved: {cpu: 50m}
+              extraConfig: {serializeImagePulls: false, maxOpenFiles: 500000}
+            """.formatted(FILE);
+    private static final String KUBELET_STARTS = "journalctl -o cat _PID=1 UNIT=kubelet.service | grep -c ^Started";
+    private static final String OTHER_PROCESSES = "pgrep -x 'containerd|etcd|kube-apiserver|kube-proxy'";
 
     @Test
-    void applyMigratesItWithoutAFailedRequestAndARecoveryKeepsTheFile() {
+    void itIsMigratedUpgradedRestoredAndRecovered() {
         var released = Checkout.released(PREVIOUS_RELEASE);
-        try (var lab = new LabCluster(new LabHosts(3, 0), Map.of(), released)) {
-            var hosts = lab.hosts();
-            var cluster = new ChangingCluster(lab, "older", hosts.manifest("older"), FLAGS);
-            cluster.controlPlanes.addAll(hosts.names());
-            hosts.names()
-                    .forEach(host -> hosts.onHost(
-                            host,
-                            "printf 'apiVersion: apiserver.config.k8s.io/v1\\nkind: AuthenticationConfiguration\\n# %s\\n' $(hostname) | install -D /dev/stdin "
-                                    + FILE));
-            cluster.apply().mustSucceed();
-            cluster.writeData();
+        try (var lab = new LabCluster(new LabHosts(3, 1), Map.of(), released)) {
+            var cluster = install(lab);
+            var data = new RestoredCluster(lab, cluster.manifest());
+            data.writeData();
+            data.client("backup", "create").mustSucceed();
+            var backup = Yaml.read(data.client("backup", "list", "-o", "json")
+                            .mustSucceed()
+                            .output())
+                    .findValue("name")
+                    .asText();
 
             lab.upgradeProduct();
             migrate(lab, cluster);
+
+            cluster.version(NEXT_KUBERNETES);
+            cluster.repair("upgraded");
+            assertKubelets(cluster);
+
+            data.diverge();
+            data.client("restore", "-y", backup).mustSucceed();
+            data.assertRestored();
+            assertThat(cluster.kubectl("version")).contains("Server Version: v" + NEXT_KUBERNETES);
+            assertKubelets(cluster);
+
             recover(lab, cluster);
         }
     }
 
+    private static ChangingCluster install(LabCluster lab) {
+        var hosts = lab.hosts();
+        var cluster = new ChangingCluster(lab, "older", hosts.manifest("older"), "");
+        cluster.use(hosts.manifest("older"));
+        cluster.change(SETTINGS);
+        cluster.changeHosts("kubelet: {maxPods: 120}");
+        cluster.controlPlanes.forEach(host -> hosts.onHost(
+                host,
+                "printf 'apiVersion: apiserver.config.k8s.io/v1\\nkind: AuthenticationConfiguration\\n# %s\\n' $(hostname) | install -D /dev/stdin "
+                        + FILE));
+        cluster.apply().mustSucceed();
+        cluster.writeData();
+        return cluster;
+    }
+
+    /** The first apply restarts only the kubelets, and resets a setting that the manifest no longer has. */
     private static void migrate(LabCluster lab, ChangingCluster cluster) {
         var hosts = lab.hosts();
+        assertThat(kubelet(cluster, hosts.worker(1)).path("maxOpenFiles").asInt())
+                .isEqualTo(500_000);
+        cluster.change("kubeletConfig: {extraConfig: {maxOpenFiles: null}}");
+        var starts = onEach(hosts, KUBELET_STARTS);
+        var processes = onEach(hosts, OTHER_PROCESSES);
+
         try (var probe = new ApiProbe(hosts, 10)) {
-            cluster.repair("migrated");
+            System.out.println(cluster.repair("migrated"));
             System.out.println("migration: " + probe.summary());
             assertThat(probe.failed())
                     .as("load balancer log:%n%s", hosts.balancerLog())
                     .isEmpty();
         }
+
+        assertThat(onEach(hosts, KUBELET_STARTS))
+                .isEqualTo(starts.stream()
+                        .map(count -> String.valueOf(Integer.parseInt(count) + 1))
+                        .toList());
+        assertThat(onEach(hosts, OTHER_PROCESSES)).isEqualTo(processes);
+        assertKubelets(cluster);
         lab.client("drift", "-m", cluster.manifest().toString()).mustSucceed();
-        hosts.names()
-                .forEach(host ->
-                        assertThat(hosts.onHost(host, "pgrep -ax etcd")).contains("--initial-cluster-state=existing"));
+        cluster.controlPlanes.forEach(
+                host -> assertThat(hosts.onHost(host, "pgrep -ax etcd")).contains("--initial-cluster-state=existing"));
+    }
+
+    private static List<String> onEach(LabHosts hosts, String line) {
+        return hosts.names().stream()
+                .map(host -> hosts.onHost(host, line).strip())
+                .toList();
+    }
+
+    private static void assertKubelets(ChangingCluster cluster) {
+        assertThat(cluster.all()).allSatisfy(node -> {
+            var kubelet = kubelet(cluster, node);
+            assertThat(Stream.of("/maxPods", "/kubeReserved/cpu", "/serializeImagePulls", "/maxOpenFiles")
+                            .map(field -> kubelet.at(field).asText()))
+                    .containsExactly("120", "50m", "false", "1000000");
+        });
+    }
+
+    private static JsonNode kubelet(ChangingCluster cluster, String node) {
+        return Yaml.read(cluster.kubectl("get --raw /api/v1/nodes/" + node + "/proxy/configz"))
+                .path("kubeletconfig");
     }
 
     /** The second host is cleaned and keeps its own file. The third is new and receives the survivor's. */

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag(Tier.RELEASE)
 class MigrationE2E {
     private static final String PREVIOUS_RELEASE = "9264df33";
+    private static final String KUBERNETES = "1.33.4";
     private static final String NEXT_KUBERNETES = "1.34.3";
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
     private static final String SETTINGS = """
@@ -49,7 +50,7 @@ class MigrationE2E {
             migrate(lab, cluster);
 
             cluster.version(NEXT_KUBERNETES);
-            cluster.repair("upgraded");
+            assertThat(cluster.repair("upgraded")).contains("upgrade to Kubernetes " + NEXT_KUBERNETES);
             assertKubelets(cluster);
 
             data.diverge();
@@ -66,11 +67,12 @@ class MigrationE2E {
         var hosts = lab.hosts();
         var cluster = new ChangingCluster(lab, "older", hosts.manifest("older"), "");
         cluster.use(hosts.manifest("older"));
+        cluster.version(KUBERNETES);
         cluster.change(SETTINGS);
         cluster.changeHosts("kubelet: {maxPods: 120}");
         cluster.controlPlanes.forEach(host -> hosts.onHost(
                 host,
-                "printf 'apiVersion: apiserver.config.k8s.io/v1\\nkind: AuthenticationConfiguration\\n# %s\\n' $(hostname) | install -D /dev/stdin "
+                "printf 'apiVersion: apiserver.config.k8s.io/v1beta1\\nkind: AuthenticationConfiguration\\n# %s\\n' $(hostname) | install -D /dev/stdin "
                         + FILE));
         cluster.apply().mustSucceed();
         cluster.writeData();

@@ -188,8 +188,9 @@ class ScriptTest {
         var seen = new HashSet<String>(); // most scripts are the same for several families
         for (var step : names().toList()) {
             for (var family : families()) {
-                var script = Operations.step(step) instanceof ScriptStep own
-                        ? own.script(family.name())
+                // The steps of bundles read the variables of a shared file.
+                var script = step.matches("Push.*|PruneBundle")
+                        ? ((ScriptStep) Operations.step(step)).script(family.name())
                         : Script.of(Operations.step(step).getClass(), family.name());
                 // The parts of ResetHost share variables, so it is checked as a whole below.
                 if (script.exists() && !step.equals("ResetHost") && seen.add(script.text())) {

@@ -238,8 +238,8 @@ class ArchitectureTest {
     }
 
     /**
-     * All other code waits through these classes, which tests can speed up, or which wait for a real SSH server. Timed
-     * waits count because they can act as sleeps.
+     * All other code waits through these classes, which tests can speed up. Timed waits count because they can act as
+     * sleeps.
      */
     @Test
     void noCodeSleeps() {
@@ -254,7 +254,6 @@ class ArchitectureTest {
 
         assertThat(waiting)
                 .containsExactlyInAnyOrder(
-                        "ChannelOutput",
                         "ClusterObservation",
                         "ConflictRetry",
                         "RunExclusion",

@@ -1,13 +1,13 @@
 package dev.kubeone.hosts.ssh;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.time.Duration;
 import net.schmizz.sshj.SSHClient;
-import net.schmizz.sshj.connection.ConnectionException;
-import net.schmizz.sshj.connection.channel.Channel;
+import net.schmizz.sshj.connection.channel.Window;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
+import net.schmizz.sshj.connection.channel.direct.Session;
+import net.schmizz.sshj.connection.channel.direct.SessionChannel;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes to an SSH channel, never more than its window accepts.
@@ -16,14 +16,30 @@ import net.schmizz.sshj.connection.channel.direct.DirectConnection;
  * if the host closes the channel, so every channel of the connection would hang. This class waits outside the lock.
  */
 final class ChannelOutput extends OutputStream {
-    private static final Duration LONGEST_STALL = Duration.ofMinutes(5);
-
-    private final Channel channel;
+    private final Window.Remote window;
     private final OutputStream stream;
 
-    ChannelOutput(Channel channel, OutputStream stream) {
-        this.channel = channel;
+    private ChannelOutput(Window.Remote window, OutputStream stream) {
+        this.window = window;
         this.stream = stream;
+    }
+
+    /** Opens a session whose standard input is written in this way. */
+    static Session session(SSHClient client) throws IOException {
+        var session = new SessionChannel(client.getConnection(), client.getRemoteCharset()) {
+            @Override
+            public OutputStream getOutputStream() {
+                return new ChannelOutput(rwin, super.getOutputStream());
+            }
+
+            @Override
+            protected void finishOff() {
+                super.finishOff();
+                wakeWriter(rwin);
+            }
+        };
+        session.open();
+        return session;
     }
 
     /** Opens a forwarded connection whose output is written in this way. */
@@ -31,11 +47,24 @@ final class ChannelOutput extends OutputStream {
         var forwarded = new DirectConnection(client.getConnection(), host, port) {
             @Override
             public OutputStream getOutputStream() {
-                return new ChannelOutput(this, super.getOutputStream());
+                return new ChannelOutput(rwin, super.getOutputStream());
+            }
+
+            @Override
+            protected void finishOff() {
+                super.finishOff();
+                wakeWriter(rwin);
             }
         };
         forwarded.open();
         return forwarded;
+    }
+
+    /** The writer then finds the channel closed, and sends nothing. A channel that never opened has no window. */
+    private static void wakeWriter(Window.@Nullable Remote window) {
+        if (window != null) {
+            window.expand(1);
+        }
     }
 
     @Override
@@ -46,33 +75,12 @@ final class ChannelOutput extends OutputStream {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         for (var sent = 0; sent < length; ) {
-            var count = (int) Math.min(length - sent, awaitWindow());
+            var count = (int) Math.min(length - sent, window.awaitExpansion(0));
             stream.write(bytes, offset + sent, count);
             // Buffered bytes would not be subtracted from the window yet.
             stream.flush();
             sent += count;
         }
-    }
-
-    private long awaitWindow() throws IOException {
-        var start = System.nanoTime();
-        while (channel.getRemoteWinSize() == 0) {
-            if (!channel.isOpen()) {
-                throw new ConnectionException("the channel is closed");
-            }
-            if (System.nanoTime() - start > LONGEST_STALL.toNanos()) {
-                throw new ConnectionException(
-                        "the host accepted no data for " + LONGEST_STALL.toMinutes() + " minutes");
-            }
-            try {
-                // sshj has no way to wait for the window without the lock.
-                Thread.sleep(1);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while waiting for the host to accept data");
-            }
-        }
-        return channel.getRemoteWinSize();
     }
 
     @Override

@@ -82,7 +82,7 @@ final class ExecChannel implements Shell.Channel {
         var refusals = 0;
         while (true) {
             try {
-                return client.startSession();
+                return ChannelOutput.session(client);
             } catch (OpenFailException e) {
                 refusals = connection.awaitEndOfSession() ? 0 : refusals + 1;
                 if (refusals == REFUSALS) {
@@ -104,7 +104,7 @@ final class ExecChannel implements Shell.Channel {
 
     @Override
     public OutputStream stdin() {
-        return new ChannelOutput(command, command.getOutputStream());
+        return command.getOutputStream();
     }
 
     @Override

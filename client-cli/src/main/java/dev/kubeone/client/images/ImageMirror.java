@@ -165,7 +165,8 @@ public final class ImageMirror {
                     FailureKind.CREDENTIALS,
                     image,
                     "the proxy requires a password (HTTP 407), which this command cannot send",
-                    "use a proxy without authentication, or copy the images that --dry-run lists with another tool");
+                    "use a proxy without authentication, or copy the images to your registry with another tool; "
+                            + "kubeone-client config images list prints them");
         }
         var cause = refused.getCause() == null ? refused : refused.getCause();
         return failure(

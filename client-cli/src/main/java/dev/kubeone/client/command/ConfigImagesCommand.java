@@ -92,7 +92,7 @@ final class ConfigImagesCommand implements Runnable {
         if (version.isEmpty() && !absent) {
             var file = HostlessManifest.read(manifest, root.console());
             var wanted = file.manifest().versions().kubernetes();
-            HostlessManifest.warnings(file).forEach(this::warn);
+            file.warnings().forEach(this::warn);
             ClusterImages.unknownTagsWarning(wanted).ifPresent(this::warn);
             return classified(ManifestImages.of(file), wanted);
         }

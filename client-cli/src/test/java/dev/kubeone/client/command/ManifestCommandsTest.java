@@ -46,6 +46,14 @@ final class ManifestCommandsTest extends CommandCase {
     }
 
     @Test
+    void aRefusedManifestHasNoWarningAboutTerraformOutputThatWasNotGiven() throws IOException {
+        Files.writeString(folder.resolve("kubeone.yaml"), MANIFEST + "packageSources: {bundel: {}}\n");
+
+        assertThat(run("bundle", "create")).isEqualTo(15);
+        assertThat(err()).contains("bundel", "has 1 problem").doesNotContain("Terraform");
+    }
+
+    @Test
     void reportsUnusedNamesInACredentialsFile() throws IOException {
         Files.writeString(folder.resolve("credentials.yaml"), """
                 HCLOUD_TOKNE: mark3r-1

@@ -1,5 +1,7 @@
 package dev.kubeone.manifests.terraform;
 
+import java.nio.charset.StandardCharsets;
+
 /**
  * Unparsed Terraform or OpenTofu JSON: a state file, or the output of {@code terraform output -json} or {@code
  * terraform show -json}. The content may contain secrets and is never displayed.
@@ -7,6 +9,13 @@ package dev.kubeone.manifests.terraform;
 public final class TerraformFile {
     /** Represents the absence of Terraform output. */
     public static final TerraformFile NONE = new TerraformFile("", new byte[0]);
+
+    /** Supplies a name and a host, for commands that need neither and may run before Terraform has. */
+    public static final TerraformFile PLACEHOLDER =
+            new TerraformFile("placeholder hosts", """
+            {"kubeone_hosts": {"value": {"control_plane":
+                {"cluster_name": "example", "public_address": ["host.invalid"], "ssh_user": "root"}}}}
+            """.getBytes(StandardCharsets.UTF_8));
 
     private final String name;
     private final byte[] content;

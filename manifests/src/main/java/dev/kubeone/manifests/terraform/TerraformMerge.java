@@ -36,12 +36,15 @@ public final class TerraformMerge {
     private static final List<String> VAPP = List.of("cloudProvider", "vmwareCloudDirector", "vApp");
     private static final List<String> PROXY = List.of("http", "https", "noProxy");
 
+    private final TerraformFile file;
     private final Map<Output, Node> outputs;
     private final List<String> providers;
     private final Diagnostics diagnostics;
     private Node root;
 
-    private TerraformMerge(Node root, Map<Output, Node> outputs, List<String> providers, Diagnostics diagnostics) {
+    private TerraformMerge(
+            Node root, TerraformFile file, Map<Output, Node> outputs, List<String> providers, Diagnostics diagnostics) {
+        this.file = file;
         this.providers = providers;
         this.root = root;
         this.outputs = outputs;
@@ -62,7 +65,7 @@ public final class TerraformMerge {
             GIVEN.forEach(diagnostics::doubt);
             return manifest;
         }
-        TerraformMerge merge = new TerraformMerge(manifest, outputs.get(), providers, diagnostics);
+        TerraformMerge merge = new TerraformMerge(manifest, file, outputs.get(), providers, diagnostics);
         merge.api();
         merge.hosts();
         merge.staticWorkers();
@@ -117,7 +120,7 @@ public final class TerraformMerge {
 
     private void replaceHosts(List<Node> hosts, Node group) {
         Trees.get(root, CONTROL_PLANE_HOSTS)
-                .filter(own -> !Trees.items(own).isEmpty())
+                .filter(own -> !Trees.items(own).isEmpty() && !file.equals(TerraformFile.PLACEHOLDER))
                 .ifPresent(own -> diagnostics.warning(
                         YamlPath.of(CONTROL_PLANE_HOSTS),
                         own,

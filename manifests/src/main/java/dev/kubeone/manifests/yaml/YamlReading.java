@@ -5,6 +5,7 @@ import dev.kubeone.manifests.schema.Entry;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,10 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** Parses the values of a document, expanding each alias into a separate copy. */
+/** Parses the values of a document, which are immutable, so that aliases can share them. */
 final class YamlReading {
     private final Diagnostics diagnostics;
+    private final IdentityHashMap<Node, YamlValue> parsed = new IdentityHashMap<>();
 
     private YamlReading(Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
@@ -31,6 +33,15 @@ final class YamlReading {
     }
 
     private YamlValue value(Node node, Supplier<YamlPath> path) {
+        YamlValue value = parsed.get(node);
+        if (value == null) {
+            value = parse(node, path);
+            parsed.put(node, value);
+        }
+        return value;
+    }
+
+    private YamlValue parse(Node node, Supplier<YamlPath> path) {
         int line = node.getStartMark().getLine() + 1;
         int column = node.getStartMark().getColumn() + 1;
         if (node instanceof SequenceNode list) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.yaml.snakeyaml.Yaml;
 
 /**
@@ -36,10 +37,15 @@ public final class GeneratedManifests {
     }
 
     public static String text(Random random) {
-        return new GeneratedManifests(random).good();
+        return text(random, manifest -> true).orElseThrow();
     }
 
-    private String good() {
+    /** Gives up as soon as the manifest is no longer wanted, which saves the remaining repairs. */
+    static Optional<String> text(Random random, Predicate<Map<String, Object>> wanted) {
+        return new GeneratedManifests(random).good(wanted);
+    }
+
+    private Optional<String> good(Predicate<Map<String, Object>> wanted) {
         manifest.put("apiVersion", "kubeone.k8c.io/v1beta2");
         manifest.put("kind", "KubeOneCluster");
         alone("cloudProvider", manifest);
@@ -48,10 +54,13 @@ public final class GeneratedManifests {
         }
         for (int repairs = 0; repairs < MOST_REPAIRS; repairs++) {
             least();
+            if (!wanted.test(manifest)) {
+                return Optional.empty();
+            }
             String text = new Yaml().dump(manifest);
             List<Problem> problems = ManifestReader.of(text).named("f").read().problems();
             if (problems.isEmpty()) {
-                return text;
+                return Optional.of(text);
             }
             boolean removed = repairs < ENOUGH_REPAIRS && removedSome(problems);
             if (!removed && !manifest.keySet().removeAll(aBlock())) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.manifests.fields.UpstreamFields;
 import dev.kubeone.manifests.rules.TextCheck;
 import dev.kubeone.manifests.schema.YamlPath;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -43,15 +45,20 @@ class GeneratedManifestsTest {
                 .map(leaf -> leaf.replaceAll("(\\[\\]|\\{\\})$", ""))
                 .collect(Collectors.toCollection(TreeSet::new));
         for (int seed = 0; seed < 3 * MANIFESTS && !missing.isEmpty(); seed++) {
-            Set<String> seen = new TreeSet<>();
-            collect(new Yaml().load(GeneratedManifests.text(new Random(seed))), YamlPath.ROOT, seen);
-            missing.removeAll(seen);
+            GeneratedManifests.text(new Random(seed), manifest -> !Collections.disjoint(patterns(manifest), missing))
+                    .ifPresent(text -> missing.removeAll(patterns(new Yaml().load(text))));
         }
 
         assertThat(missing).isEmpty();
     }
 
-    /** Collects the path patterns of all values in a document. */
+    /** Returns the path patterns of all values in a document. */
+    private static Set<String> patterns(Object document) {
+        Set<String> seen = new HashSet<>();
+        collect(document, YamlPath.ROOT, seen);
+        return seen;
+    }
+
     private static void collect(Object value, YamlPath path, Set<String> seen) {
         seen.add(path.pattern());
         if (value instanceof Map<?, ?> map) {

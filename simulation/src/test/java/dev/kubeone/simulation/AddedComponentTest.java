@@ -37,6 +37,7 @@ import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -65,15 +66,16 @@ class AddedComponentTest {
     @TempDir
     Path folder;
 
+    private final SkippedTime time = new SkippedTime();
     private SimulatedWorld world;
     private ObservationActivitiesImpl look;
 
     @BeforeEach
     void makeWorld() {
-        world = new SimulatedWorld(folder, 2000);
+        world = new SimulatedWorld(folder, time, JobTimes.OF_MODELS);
         look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
-                new HostObserver(world.hosts(), OsCatalog.shipped()),
+                new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time)),
                 SimulatedServices.of(world),
                 OsCatalog.shipped(),
                 Notices.NONE);
@@ -289,6 +291,7 @@ class AddedComponentTest {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(source)
                 .build();
-        return Operations.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), line -> {}));
+        return Operations.step(step.name())
+                .run(new StepContext(input, SimulatedServices.of(world), time.progress(line -> {})));
     }
 }

@@ -25,13 +25,13 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,11 +46,12 @@ class ApplyOnSimulatedHostsTest {
 
     private final KubeOneCluster small = ExampleCluster.named("demo", "1.33.13", 1);
     private final KubeOneCluster grown = ExampleCluster.named("demo", "1.34.4", 2);
+    private final SkippedTime time = new SkippedTime();
     private SimulatedWorld world;
 
     @BeforeEach
     void makeWorld() {
-        world = new SimulatedWorld(folder, 2000);
+        world = new SimulatedWorld(folder, time, JobTimes.OF_MODELS);
         plan(RunKind.INSTALL, without(small)).steps().forEach(step -> run(small, step, 1));
     }
 
@@ -157,7 +158,7 @@ class ApplyOnSimulatedHostsTest {
     private Plan plan(RunKind kind, KubeOneCluster manifest) {
         var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
-                new HostObserver(world.hosts(), OsCatalog.shipped()),
+                new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time)),
                 SimulatedServices.of(world),
                 OsCatalog.shipped(),
                 Notices.NONE);
@@ -169,10 +170,6 @@ class ApplyOnSimulatedHostsTest {
     }
 
     private void run(KubeOneCluster manifest, PlannedStep step, long fence) {
-        if (step.name().equals("CheckWorkloads")) {
-            // This step pauses for seconds between checks and is tested separately.
-            return;
-        }
         var target = manifest.hosts().stream()
                 .filter(host -> host.displayName().equals(step.host()))
                 .findFirst()
@@ -186,8 +183,7 @@ class ApplyOnSimulatedHostsTest {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
-        List<String> output = new ArrayList<>();
         var services = SimulatedServices.of(world, StoredSnapshots.in(folder.resolve("snapshots")));
-        Operations.step(step.name()).run(new StepContext(input, services, output::add));
+        Operations.step(step.name()).run(new StepContext(input, services, time.progress(line -> {})));
     }
 }

@@ -35,10 +35,8 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.planner.Operations;
-import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
-import dev.kubeone.steps.step.StepTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -367,15 +365,6 @@ class MachinesOnSimulatedHostsTest {
                 .source(ObjectSource.of(step, wanted, ExampleCluster.addons()))
                 .build();
         var services = SimulatedServices.of(world, StoredSnapshots.in(folder.resolve("snapshots")));
-        return Operations.step(step.name()).run(new StepContext(input, services, new Skipping(time, said)));
-    }
-
-    private record Skipping(StepTime time, List<String> said) implements Progress {
-        @Override
-        public void line(String line) {
-            if (line != null) {
-                said.add(line);
-            }
-        }
+        return Operations.step(step.name()).run(new StepContext(input, services, time.progress(said::add)));
     }
 }

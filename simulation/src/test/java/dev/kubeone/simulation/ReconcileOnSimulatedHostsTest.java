@@ -24,11 +24,11 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -43,15 +43,16 @@ class ReconcileOnSimulatedHostsTest {
     @TempDir
     Path folder;
 
+    private final SkippedTime time = new SkippedTime();
     private SimulatedWorld world;
     private ObservationActivitiesImpl look;
 
     @BeforeEach
     void makeWorld() {
-        world = new SimulatedWorld(folder, 2000);
+        world = new SimulatedWorld(folder, time, JobTimes.OF_MODELS);
         look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
-                new HostObserver(world.hosts(), OsCatalog.shipped()),
+                new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time)),
                 SimulatedServices.of(world),
                 OsCatalog.shipped(),
                 Notices.NONE);
@@ -187,8 +188,8 @@ class ReconcileOnSimulatedHostsTest {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
-        List<String> output = new ArrayList<>();
-        Operations.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
+        Operations.step(step.name())
+                .run(new StepContext(input, SimulatedServices.of(world), time.progress(line -> {})));
     }
 
     private HostConfig target(PlannedStep step) {

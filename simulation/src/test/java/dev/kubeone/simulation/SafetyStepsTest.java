@@ -38,7 +38,6 @@ import dev.kubeone.steps.snapshots.Snapshot;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
-import dev.kubeone.steps.step.StepTime;
 import dev.kubeone.steps.workloads.CheckWorkloads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,10 +46,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -137,7 +134,7 @@ class SafetyStepsTest {
                         new DrainNode(),
                         step("DrainNode", rungs("9", "9", "9", "park")),
                         "run-1",
-                        new Skipping(time, said::add)))
+                        time.progress(said::add)))
                 .isInstanceOfSatisfying(OperatorException.class, e -> {
                     assertThat(e.failure().kind()).isEqualTo(FailureKind.WAITING_FOR_DECISION);
                     assertThat(e.failure().why())
@@ -226,7 +223,7 @@ class SafetyStepsTest {
         assertThat(run(new CheckWorkloads(), gate, "run-1").message()).contains("2 times in a row");
         var file = Files.createDirectories(faults().getParent()).resolve("cluster.yaml");
 
-        var breaking = new Skipping(new SkippedTime(), line -> {
+        var breaking = new SkippedTime().progress(line -> {
             if (line.contains("passed 1 of 2")) {
                 assertDoesNotThrow(
                         () -> Files.writeString(file, "failing: {deployment kube-system/metrics-server: {}}"));
@@ -327,13 +324,6 @@ class SafetyStepsTest {
                 .source(ObjectSource.of(planned, manifest, ExampleCluster.addons()))
                 .build();
         return step.run(new StepContext(input, SimulatedServices.of(world, store()), progress));
-    }
-
-    private record Skipping(StepTime time, Consumer<String> lines) implements Progress {
-        @Override
-        public void line(String line) {
-            Optional.ofNullable(line).ifPresent(lines);
-        }
     }
 
     private StoredSnapshots store() {

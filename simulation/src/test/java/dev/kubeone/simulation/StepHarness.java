@@ -34,12 +34,10 @@ import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.planner.Planner;
 import dev.kubeone.steps.snapshots.SnapshotStore;
-import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepServices;
-import dev.kubeone.steps.step.StepTime;
 import dev.kubeone.workflows.stores.DirectoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -306,7 +304,7 @@ final class StepHarness {
         var services = step.name().equals("TakeBackup") ? withArchives(plain) : plain;
         var observer = new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time));
         return Operations.step(step.name())
-                .run(new StepContext(input, services, new Skipping(time), observer::diagnose));
+                .run(new StepContext(input, services, time.progress(line -> {}), observer::diagnose));
     }
 
     private StepServices withArchives(StepServices plain) {
@@ -333,10 +331,5 @@ final class StepHarness {
                 .filter(host -> host.displayName().equals(step.host()))
                 .findFirst()
                 .orElseGet(manifest::leader);
-    }
-
-    private record Skipping(StepTime time) implements Progress {
-        @Override
-        public void line(String line) {}
     }
 }

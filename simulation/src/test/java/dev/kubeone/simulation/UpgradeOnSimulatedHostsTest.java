@@ -24,9 +24,9 @@ import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.step.Step;
+import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,11 +42,12 @@ class UpgradeOnSimulatedHostsTest {
 
     private final KubeOneCluster far = ExampleCluster.named("demo", "1.36.3", 3);
 
+    private final SkippedTime time = new SkippedTime();
     private SimulatedWorld world;
 
     @BeforeEach
     void makeCluster() {
-        world = new SimulatedWorld(folder, 2000);
+        world = new SimulatedWorld(folder, time, JobTimes.OF_MODELS);
         plan(RunKind.INSTALL, before).steps().forEach(step -> run(RunKind.INSTALL, before, step));
     }
 
@@ -184,7 +185,7 @@ class UpgradeOnSimulatedHostsTest {
     private Plan plan(RunKind kind, KubeOneCluster manifest) {
         var look = new ObservationActivitiesImpl(
                 WorkerFacts.silent(true, "test", ""),
-                new HostObserver(world.hosts(), OsCatalog.shipped()),
+                new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time)),
                 SimulatedServices.of(world),
                 OsCatalog.shipped(),
                 Notices.NONE);
@@ -201,10 +202,6 @@ class UpgradeOnSimulatedHostsTest {
     }
 
     private StepResult run(String run, long fence, KubeOneCluster manifest, PlannedStep step) {
-        if (step.name().equals("CheckWorkloads")) {
-            // This step pauses for seconds between checks and is tested separately.
-            return new StepResult(false, "left out", 0);
-        }
         var input = StepInputBuilder.builder()
                 .cluster("demo")
                 .runId(run)
@@ -214,12 +211,11 @@ class UpgradeOnSimulatedHostsTest {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
-        List<String> output = new ArrayList<>();
         return Operations.step(step.name())
                 .run(new StepContext(
                         input,
                         SimulatedServices.of(world, StoredSnapshots.in(folder.resolve("snapshots"))),
-                        output::add));
+                        time.progress(line -> {})));
     }
 
     private static HostConfig target(KubeOneCluster manifest, PlannedStep step) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kubeone.steps.pages.Edit;
 import dev.kubeone.steps.pages.Page;
 import dev.kubeone.steps.pages.ScratchCopy;
+import dev.kubeone.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ class AddingAnOperationTest {
     }
 
     @Test
+    @Slow
     void reportsAWorkflowAndACommandThatAreNotListed() throws Exception {
         assertThat(build(without("Workflows.java", "Commands.java"))
                         .get("missing")
@@ -45,6 +47,7 @@ class AddingAnOperationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Operations.java", "RunContracts.java"})
+    @Slow
     void theCompilerNamesASwitchWithoutTheNewKind(String file) {
         assertThatThrownBy(() -> build(without(file))).hasMessageContaining("does not cover all possible input values");
     }
@@ -58,6 +61,7 @@ class AddingAnOperationTest {
     }
 
     @Test
+    @Slow
     void theCompilerNamesTheMissingProperties() {
         var bare = new Edit(List.of("public enum RunKind {"), List.of("public enum RunKind {", "AUDIT,"));
 
@@ -67,6 +71,7 @@ class AddingAnOperationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"guards", "phases", "completion"})
+    @Slow
     void theCompilerNamesAMissingMethod(String method) throws Exception {
         var code =
                 page().added().get(OPERATION).replaceFirst("@Override\\s+(public \\S+) " + method + "\\(", "$1 other(");
@@ -77,6 +82,7 @@ class AddingAnOperationTest {
     }
 
     @Test
+    @Slow
     void theOperationOfThePageCompletesByItsMarker() throws Exception {
         assertThat(build(page()))
                 .containsEntry("missing", "")
@@ -86,6 +92,7 @@ class AddingAnOperationTest {
     }
 
     @Test
+    @Slow
     void itTouchesOnlyItsOwnClassesAndTheListsOfThem() throws Exception {
         assertThat(Stream.concat(page().added().keySet().stream(), page().changed().keySet().stream())
                         .map(path -> Path.of(path).getFileName().toString()))

@@ -2,6 +2,7 @@ package dev.kubeone.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The shipped client in local mode, on a machine where the Temporal CLI is unavailable. */
 @ResourceLock(LabHosts.USUAL)
+@Slow
 class InMemoryServerIT {
     private static final String ALLOW = "KUBEONE_ALLOW_IN_MEMORY=1";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.steps.check.ScratchHost;
 import dev.kubeone.steps.index.HostChecks;
+import dev.kubeone.testing.Slow;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Function;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code docs/contributing/adding-a-check.md}: a host check is one directory and one index line. */
+@Slow
 public class AddingACheckTest {
     private static final String STEPS = "steps/src/main/java/dev/kubeone/steps/";
 

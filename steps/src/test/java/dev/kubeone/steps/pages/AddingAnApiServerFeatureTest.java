@@ -2,11 +2,13 @@ package dev.kubeone.steps.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Slow;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code docs/contributing/adding-a-field.md}: an API server feature is one class, one index line and its manifest fields. */
+@Slow
 class AddingAnApiServerFeatureTest {
     private static final String PATH = "/etc/kubernetes/kubeone/tracing.yaml";
 

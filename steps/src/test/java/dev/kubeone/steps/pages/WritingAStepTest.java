@@ -2,6 +2,7 @@ package dev.kubeone.steps.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.testing.Slow;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code docs/contributing/writing-a-step.md}: a step is two files and one index line. */
+@Slow
 class WritingAStepTest {
     private static final String SCRIPT = "catalog/src/main/resources/catalog/os/debian/KeepTime.sh";
 

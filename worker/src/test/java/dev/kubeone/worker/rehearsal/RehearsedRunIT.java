@@ -41,6 +41,7 @@ import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.StepServices;
+import dev.kubeone.testing.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** Rehearses runs on three control plane nodes and three workers, using a complete server with time skipping. */
 @Execution(CONCURRENT)
+@Slow
 class RehearsedRunIT {
     private static final Components COMPONENTS = new Components(new HelmTemplates());
     private static final Instant SATURDAY_NOON = Instant.parse("2027-03-06T12:00:00Z");

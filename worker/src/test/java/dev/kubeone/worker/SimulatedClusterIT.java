@@ -3,6 +3,7 @@ package dev.kubeone.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.manifest.Proxy;
+import dev.kubeone.model.manifest.UpgradePolicy;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.run.RunState;
@@ -37,7 +38,11 @@ class SimulatedClusterIT {
                     .isEqualTo(RunState.DONE);
             assertThat(installed.simulated()).isTrue();
 
-            var manifest = ExampleCluster.named("demo", "1.34.4", 3);
+            // The gate after each batch waits in real time. RehearsedRunIT upgrades in several batches.
+            var oneBatch = UpgradePolicy.DEFAULT.toBuilder().maxUnavailable("3").build();
+            var manifest = ExampleCluster.named("demo", "1.34.4", 3).toBuilder()
+                    .upgrade(oneBatch)
+                    .build();
             var upgrade = site.startUpgrade(manifest);
             Awaitility.await("the first control plane")
                     .atMost(Duration.ofMinutes(2))

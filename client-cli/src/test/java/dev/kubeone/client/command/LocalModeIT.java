@@ -30,6 +30,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +78,23 @@ final class LocalModeIT {
         assertThat(out()).contains("prod", "open", "Install prod 1.34.4 on 1 control plane, 1 worker");
         assertThat(LocalMode.of(console()).status().server().address())
                 .isEqualTo(first.server().address());
+    }
+
+    @Test
+    void stateDirectoriesThatStartAtTheSameTimeGetAServerEach() {
+        var otherEnvironment = new HashMap<>(environment);
+        otherEnvironment.put("XDG_STATE_HOME", folder.resolve("other").toString());
+        var other = LocalMode.of(console(otherEnvironment));
+        try {
+            var addresses = Stream.of(LocalMode.of(console()), other)
+                    .map(local -> CompletableFuture.supplyAsync(() -> connectedAddress(local)))
+                    .toArray(CompletableFuture<?>[]::new);
+            CompletableFuture.allOf(addresses).join();
+
+            assertThat(addresses[0].join()).isNotEqualTo(addresses[1].join());
+        } finally {
+            other.stop();
+        }
     }
 
     @Test
@@ -198,6 +217,12 @@ final class LocalModeIT {
         assertThat(err()).startsWith("error: 127.0.0.1:1: contact the Temporal server:");
     }
 
+    private static String connectedAddress(LocalMode local) {
+        try (var server = local.open(Purpose.LOOK)) {
+            return server.address();
+        }
+    }
+
     private void startWithoutWorker() {
         var manifest = ManifestSource.of("kubeone.yaml", folder).load().manifest();
         try (var server = LocalMode.of(console()).open(Purpose.LOOK)) {
@@ -214,13 +239,17 @@ final class LocalModeIT {
     }
 
     private ConsoleContext console() {
+        return console(environment);
+    }
+
+    private ConsoleContext console(Map<String, String> variables) {
         return new ConsoleContext(
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 new BufferedReader(new StringReader("")),
                 false,
                 false,
-                environment,
+                variables,
                 folder,
                 Clock.systemUTC());
     }

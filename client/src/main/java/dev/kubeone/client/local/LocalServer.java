@@ -50,7 +50,13 @@ final class LocalServer {
 
     /** Connects to the server, starting it if necessary. */
     Server open(Purpose purpose) {
-        var record = running().orElseGet(this::start);
+        // A new server's ports stay reserved until it responds.
+        try (var ports = new Ports()) {
+            return connect(running().orElseGet(() -> start(ports)), purpose);
+        }
+    }
+
+    private Server connect(ProcessRecord record, Purpose purpose) {
         if (record.kind().equals(TEST)) {
             // Runs that are already on this server can still be watched and decided.
             if (purpose != Purpose.LOOK) {
@@ -84,13 +90,13 @@ final class LocalServer {
         }
     }
 
-    private ProcessRecord start() {
+    private ProcessRecord start(Ports ports) {
         var program = new TemporalProgram(console, directories).get();
         var before = ProcessRecord.any(directories.record(NAME));
         var wanted = before.map(ProcessRecord::port).orElse(USUAL_PORT);
-        var port = Ports.free(wanted);
-        var uiPort = Ports.freeExcept(
-                before.map(ProcessRecord::uiPort).filter(known -> known > 0).orElse(USUAL_UI_PORT), port);
+        var port = ports.reserve(wanted);
+        var uiPort = ports.reserve(
+                before.map(ProcessRecord::uiPort).filter(known -> known > 0).orElse(USUAL_UI_PORT));
         var record = program.map(path -> startReal(path, wanted, port, uiPort)).orElseGet(() -> startTest(port));
         record.write(directories.record(NAME));
         if (!BackgroundProcess.detaches()) {

@@ -133,18 +133,26 @@ final class LocalPartsTest {
 
     @Test
     void aTakenPortIsReplacedByAFreeOne() throws IOException {
-        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(Ports.free(taken.getLocalPort()))
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var ports = new Ports()) {
+            assertThat(ports.reserve(taken.getLocalPort()))
                     .isNotEqualTo(taken.getLocalPort())
                     .isPositive();
         }
     }
 
     @Test
-    void aReservedPortIsReplacedAlthoughItIsFree() {
-        var reserved = Ports.free(0);
+    void aPortThatNoServerHasBoundYetIsReplacedUntilItsReservationEnds() {
+        try (var second = new Ports()) {
+            int reserved;
+            try (var first = new Ports()) {
+                reserved = first.reserve(0);
 
-        assertThat(Ports.freeExcept(reserved, reserved)).isNotEqualTo(reserved).isPositive();
+                assertThat(first.reserve(reserved)).isNotEqualTo(reserved).isPositive();
+                assertThat(second.reserve(reserved)).isNotEqualTo(reserved).isPositive();
+            }
+            assertThat(second.reserve(reserved)).isEqualTo(reserved);
+        }
     }
 
     @Test

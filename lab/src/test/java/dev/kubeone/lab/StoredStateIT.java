@@ -21,8 +21,16 @@ class StoredStateIT {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"6803070, false", "2f2b66ef, true", "c6061f34, true", "411cd5c2, true", "9264df33, true"})
-    void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed) throws IOException {
+    @CsvSource({
+        "6803070, false, 10",
+        "2f2b66ef, true, 10",
+        "c6061f34, true, 10",
+        "411cd5c2, true, 10",
+        "9264df33, true, 10",
+        "75c26e06, true, 0"
+    })
+    void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed, int exitCode)
+            throws IOException {
         var archive = Checkout.ROOT.resolve("lab/src/test/resources/stored-state/" + release + ".tar.gz");
         Program.run(Map.of(), "tar", "-C", directory.toString(), "-xzf", archive.toString())
                 .mustSucceed();
@@ -45,8 +53,8 @@ class StoredStateIT {
             if (!signed) {
                 local.client("sign", "-y").mustSucceed();
             }
-            continueUpgrade(local);
-            fireSchedule(local);
+            continueUpgrade(local, exitCode);
+            fireSchedule(local, exitCode == 0 ? "NOTHING_TO_DO" : "DRIFT_FOUND");
 
             local.client("apply", "-y").mustSucceed();
             local.client("drift", "prod").mustSucceed();
@@ -54,19 +62,19 @@ class StoredStateIT {
         }
     }
 
-    private static void continueUpgrade(LocalClient local) throws IOException {
+    private static void continueUpgrade(LocalClient local, int exitCode) throws IOException {
         local.client("retry", "prod").mustSucceed();
         var watched = local.client("watch", "prod");
 
         var steps = local.json("history", "prod").at("/run/steps");
         assertThat(steps.findValuesAsText("name")).contains("KubeadmUpgradeApply");
         assertThat(steps.findValuesAsText("state")).as(watched.output()).containsOnly("DONE");
-        // The stored plan lacks what this release adds to hosts, which the final observation reports.
-        assertThat(watched.code()).as(watched.output()).isEqualTo(10);
-        assertThat(watched.output()).contains("the cluster still differs from the manifest");
+        // A stored plan can lack what this release adds to hosts, which the final observation reports.
+        assertThat(watched.code()).as(watched.output()).isEqualTo(exitCode);
+        assertThat(watched.output()).contains(exitCode == 0 ? "done" : "the cluster still differs from the manifest");
     }
 
-    private static void fireSchedule(LocalClient local) {
+    private static void fireSchedule(LocalClient local, String expected) {
         local.client("schedule", "trigger", "prod").mustSucceed();
         var outcome = SimulatedSite.patiently("the schedule's run to finish")
                 .until(
@@ -74,7 +82,7 @@ class StoredStateIT {
                                 .at("/lastFiring/outcome")
                                 .asText(),
                         text -> !text.isEmpty() && !text.equals("RUNNING"));
-        assertThat(outcome).isEqualTo("DRIFT_FOUND");
+        assertThat(outcome).isEqualTo(expected);
     }
 
     @Test

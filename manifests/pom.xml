@@ -44,7 +44,6 @@
     <dependency>
       <groupId>dev.kubeone</groupId>
       <artifactId>sealing</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.kubeone</groupId>

@@ -21,6 +21,10 @@ public final class HostException extends RuntimeException {
         TIMED_OUT,
         /** A newer run has used the host. */
         FENCED,
+        /** A command that precedes the requested one has failed. */
+        FAILED,
+        /** The host belongs to another cluster than the request is about. */
+        OTHER_CLUSTER,
         /** The configured key file, passphrase or agent socket is unusable. */
         CREDENTIALS
     }

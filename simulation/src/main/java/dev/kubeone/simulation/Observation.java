@@ -36,6 +36,7 @@ final class Observation {
             say("check.files", "written\t" + path + "\t" + id);
             say("check.files", "present\t" + path);
         });
+        host.marks().facts().forEach(fact -> say("check.identity", fact));
         var otherwise = host.faults().facts();
         lines.removeIf(line -> otherwise.containsKey(line.substring(0, line.indexOf('='))));
         otherwise.forEach(this::say);

@@ -28,6 +28,8 @@ final class SimulatedCommand {
             // Simulated hosts have no firewalls between them.
             case "serves-on" -> success("yes");
             case "hello", "listen", "connect", "running-encryption" -> success("");
+            case "marks" -> success(host.marks().command(command.environment()));
+            case "patch-releases" -> success(host.faults().facts().getOrDefault("patchReleases", ""));
             case "RemoveLedger" -> removeLedger();
             case "read-kubeconfig" -> success(host.model().controlPlane() ? kubeconfig(host.model()) : "");
             case "pki/read-ca.sh" ->

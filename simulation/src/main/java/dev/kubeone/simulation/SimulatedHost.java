@@ -114,11 +114,16 @@ final class SimulatedHost {
         StateDirectory.write(fenceFile(scope), fence);
     }
 
-    /** Removes all jobs and fences. The journal is kept for tests. */
+    SimulatedMarks marks() {
+        return new SimulatedMarks(this, directory.resolve("marks"));
+    }
+
+    /** Removes all jobs, fences and marks. The journal is kept for tests. */
     void forgetJobs() {
         locked(() -> {
             StateDirectory.empty(directory.resolve("jobs"));
             StateDirectory.empty(directory.resolve("fences"));
+            StateDirectory.empty(directory.resolve("marks"));
             return key;
         });
     }

@@ -1,6 +1,7 @@
 package dev.kubeone.worker;
 
 import dev.kubeone.activities.backup.EncryptedBackups;
+import dev.kubeone.activities.record.ClusterStore;
 import dev.kubeone.activities.snapshots.ArchiveFiles;
 import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.sealing.WorkerKey;
@@ -31,6 +32,10 @@ record SnapshotConfig(Optional<Path> folder, Optional<S3Options> s3) {
 
     EncryptedBackups backups(SnapshotStore snapshots, WorkerKey key) {
         return new EncryptedBackups(new ArchiveFiles(files()), snapshots, key);
+    }
+
+    ClusterStore clusters(WorkerKey key, String taskQueue) {
+        return new ClusterStore(files(), key, taskQueue);
     }
 
     SnapshotStore store() {

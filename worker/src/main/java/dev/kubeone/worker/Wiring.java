@@ -9,6 +9,13 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.notices.Webhook;
 import dev.kubeone.activities.observe.HostKeyActivitiesImpl;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
+import dev.kubeone.activities.record.KnownClusters;
+import dev.kubeone.activities.record.LockedSteps;
+import dev.kubeone.activities.record.OpenRuns;
+import dev.kubeone.activities.record.RecordActivitiesImpl;
+import dev.kubeone.activities.record.RecordInspection;
+import dev.kubeone.activities.record.RecordWriter;
+import dev.kubeone.activities.record.RunLocks;
 import dev.kubeone.activities.run.ObservationHeartbeats;
 import dev.kubeone.activities.run.RunLogs;
 import dev.kubeone.activities.run.StepActivity;
@@ -42,6 +49,7 @@ import dev.kubeone.workflows.connection.RpcDeadlines;
 import dev.kubeone.workflows.connection.ServerProfile;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.connection.WorkerSetup;
+import dev.kubeone.workflows.history.EarlierManifests;
 import dev.kubeone.workflows.lock.RunExclusion;
 import dev.kubeone.workflows.payloads.UnneededPayloads;
 import dev.kubeone.workflows.schedules.ScheduleActivitiesImpl;
@@ -76,6 +84,7 @@ final class Wiring implements AutoCloseable {
     private final WorkerFactory factory;
     private final StepServices services;
     private final LostActivities lost;
+    private final RunLocks locks;
     private final Optional<Monitoring> monitoring;
     private final ScheduledExecutorService tending =
             Executors.newSingleThreadScheduledExecutor(work -> daemon("tending", work));
@@ -85,7 +94,9 @@ final class Wiring implements AutoCloseable {
             WorkerFactory factory,
             StepServices services,
             LostActivities lost,
+            RunLocks locks,
             Optional<Monitoring> monitoring) {
+        this.locks = locks;
         this.lost = lost;
         this.connection = connection;
         this.factory = factory;
@@ -115,13 +126,6 @@ final class Wiring implements AutoCloseable {
         var backups = config.snapshots().backups(snapshots, key);
         var services = new StepServices(
                 world.hosts(), apis.apply(world.apis()), snapshots, secrets, new DirectWeb(), components, backups);
-        var look = new ObservationActivitiesImpl(
-                new WorkerFacts(
-                        config.simulated(), Version.current(), key.publicKeyset(), notices.listened(), "", "", true),
-                new HostObserver(world.hosts(), catalog),
-                services,
-                catalog,
-                notices);
         var logs = new RunLogs(config.state().resolve("runs"));
         var steps = new StepActivity(services, logs, StepTime.REAL);
         var rehearsals = new Rehearsals(config.state().resolve("rehearsals"), secrets, components);
@@ -140,6 +144,19 @@ final class Wiring implements AutoCloseable {
                 new ScheduleProofs(signatures, key::codes),
                 Clock.systemUTC(),
                 run -> ManifestDigest.of(run.manifest(), run.files(), secrets));
+        var clusterStore = config.snapshots().clusters(key, config.taskQueue());
+        var clusters = new KnownClusters(
+                clusterStore, new EarlierManifests(connection.client(), config.taskQueue()), world.hosts());
+        var openRuns = new OpenRuns(connection.client());
+        var locks = new RunLocks(world.hosts(), clusterStore, openRuns, Clock.systemUTC());
+        var look = new ObservationActivitiesImpl(
+                new WorkerFacts(
+                        config.simulated(), Version.current(), key.publicKeyset(), notices.listened(), "", "", true),
+                new HostObserver(world.hosts(), catalog),
+                services,
+                catalog,
+                notices,
+                Optional.of(new RecordInspection(clusters, openRuns, secrets)));
         var runExclusion = new RunExclusion(connection.client(), RunExclusion.WAIT);
         var factory = WorkerSetup.newFactory(
                 connection.client(presence.identity()),
@@ -151,26 +168,33 @@ final class Wiring implements AutoCloseable {
                                 monitoring.map(Monitoring::interceptor),
                                 Optional.of(requestCheck(signatures, config, connection, key)),
                                 Optional.of(runExclusion),
+                                Optional.of(new LockedSteps(locks)),
                                 Optional.of(new ObservationHeartbeats()))
                         .<WorkerInterceptor>flatMap(Optional::stream)
                         .toList(),
                 look,
-                new AccessActivitiesImpl(services.hosts(), services.apis(), backups, Clock.systemUTC()),
-                new FleetActivitiesImpl(connection.client(), services.hosts(), services.apis(), Clock.systemUTC()),
-                new BackupActivitiesImpl(services.hosts(), backups, key),
-                new EtcdActivitiesImpl(services.hosts()),
-                new SupportActivitiesImpl(services.hosts(), logs, secrets),
+                new AccessActivitiesImpl(services.hosts(), clusters, services.apis(), backups, Clock.systemUTC()),
+                new FleetActivitiesImpl(connection.client(), clusters, services.apis(), Clock.systemUTC()),
+                new BackupActivitiesImpl(clusters, backups, key),
+                new EtcdActivitiesImpl(clusters, openRuns),
+                new RecordActivitiesImpl(
+                        locks,
+                        clusters,
+                        new RecordWriter(services.hosts(), clusters, backups, secrets, Clock.systemUTC()),
+                        presence.machine()),
+                new SupportActivitiesImpl(clusters::hostsOf, logs, secrets),
                 runExclusion,
                 new HostKeyActivitiesImpl(world.firstContact(), config.forbidNewHostKeys()),
                 rehearsals,
                 schedules,
                 steps);
-        return new Wiring(connection, factory, services, lost, monitoring);
+        return new Wiring(connection, factory, services, lost, locks, monitoring);
     }
 
     /** Starts polling and logs the task queue and server. */
     void start(WorkerConfig config) {
         factory.start();
+        locks.start();
         if (!connection.isTestServer()) {
             var unused = tending.scheduleWithFixedDelay(this::tend, 1, TimeUnit.DAYS.toMinutes(1), TimeUnit.MINUTES);
         }
@@ -225,6 +249,7 @@ final class Wiring implements AutoCloseable {
         factory.shutdownNow();
         // The next worker releases the activities that did not finish.
         lost.close();
+        locks.close();
         monitoring.ifPresent(Monitoring::close);
         services.hosts().close();
         connection.close();

@@ -51,6 +51,11 @@ final class WorkerLiveness implements AutoCloseable {
         return identity;
     }
 
+    /** Returns the name of this machine. */
+    String machine() {
+        return identity.substring(identity.indexOf('@') + 1, identity.lastIndexOf('-'));
+    }
+
     /**
      * Returns the dead workers that are not yet {@linkplain #forget forgotten}. Each is reported to only one live
      * worker.

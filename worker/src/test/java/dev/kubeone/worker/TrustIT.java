@@ -147,7 +147,8 @@ class TrustIT {
                 List.of(),
                 0,
                 0,
-                "");
+                "",
+                0);
 
         var resumed = start(
                 site.client(), "InstallWorkflow", "plan/demo/2", planOnly().from(approved));

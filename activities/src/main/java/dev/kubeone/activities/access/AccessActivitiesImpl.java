@@ -1,5 +1,6 @@
 package dev.kubeone.activities.access;
 
+import dev.kubeone.activities.record.KnownClusters;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.model.access.ClientCertificateAnswer;
 import dev.kubeone.model.access.ClientCertificateRequest;
@@ -18,6 +19,7 @@ import dev.kubeone.sealing.Sealer;
 import dev.kubeone.steps.access.HostCertificates;
 import dev.kubeone.steps.access.PkiFiles;
 import dev.kubeone.steps.health.HealthObserver;
+import dev.kubeone.steps.health.NewerPatch;
 import dev.kubeone.steps.imports.ClusterImport;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.snapshots.BackupStore;
@@ -31,26 +33,28 @@ import java.util.function.Supplier;
 public final class AccessActivitiesImpl implements AccessActivities {
     private static final Duration BACKUPS_WITHIN = Duration.ofSeconds(10);
 
-    private final PkiFiles pki;
+    private final KnownClusters clusters;
     private final ClusterImport imports;
-    private final HostCertificates certificates;
-    private final HealthObserver health;
+    private final ClusterApis apis;
     private final BackupStore backups;
     private final Clock clock;
 
-    public AccessActivitiesImpl(Hosts hosts, ClusterApis apis, BackupStore backups, Clock clock) {
-        this.backups = backups;
-        this.pki = new PkiFiles(hosts);
+    public AccessActivitiesImpl(
+            Hosts hosts, KnownClusters clusters, ClusterApis apis, BackupStore backups, Clock clock) {
+        this.clusters = clusters;
         this.imports = new ClusterImport(hosts);
-        this.certificates = new HostCertificates(hosts);
-        this.health = new HealthObserver(hosts, apis, clock);
+        this.apis = apis;
+        this.backups = backups;
         this.clock = clock;
     }
 
     @Override
     public PkiArchiveAnswer readPkiArchive(PkiArchiveRequest request) {
         var manifest = request.manifest();
-        var archive = withoutRetry(() -> pki.archive(manifest.controlPlane().hosts()));
+        var archive = withoutRetry(() -> clusters.on(
+                manifest,
+                "read the CAs and keys",
+                hosts -> new PkiFiles(hosts).archive(manifest.controlPlane().hosts())));
         return new PkiArchiveAnswer(Sealer.seal(request.publicKeyset(), archive, manifest.name()));
     }
 
@@ -63,14 +67,18 @@ public final class AccessActivitiesImpl implements AccessActivities {
 
     @Override
     public ClientCertificateAnswer signClientCertificate(ClientCertificateRequest request) {
-        return withoutRetry(
-                () -> new ClusterCa(pki.ca(request.manifest().controlPlane().hosts())).sign(request, clock.instant()));
+        var manifest = request.manifest();
+        return withoutRetry(() -> new ClusterCa(clusters.on(
+                        manifest,
+                        "read the CA",
+                        hosts -> new PkiFiles(hosts).ca(manifest.controlPlane().hosts())))
+                .sign(request, clock.instant()));
     }
 
     @Override
     public CertificateList listCertificates(CertificatesRequest request) {
         try {
-            return certificates.list(request.manifest());
+            return new HostCertificates(clusters.hostsOf(request.manifest())).list(request.manifest());
         } catch (InterruptedException e) {
             throw stopping("list the certificates", e);
         }
@@ -79,7 +87,10 @@ public final class AccessActivitiesImpl implements AccessActivities {
     @Override
     public ClusterHealth observeHealth(HealthRequest request) {
         try (var check = new BackupCheck(backups, request.manifest().name())) {
-            return health.observe(request.manifest()).withBackups(check.result(BACKUPS_WITHIN));
+            var hosts = clusters.hostsOf(request.manifest());
+            var health = new HealthObserver(hosts, apis, clock).observe(request.manifest());
+            return health.withNewerPatch(new NewerPatch(hosts).of(request.manifest(), health))
+                    .withBackups(check.result(BACKUPS_WITHIN));
         } catch (InterruptedException e) {
             throw stopping("check the cluster", e);
         }

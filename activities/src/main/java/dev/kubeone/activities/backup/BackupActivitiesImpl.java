@@ -1,16 +1,15 @@
 package dev.kubeone.activities.backup;
 
+import dev.kubeone.activities.record.KnownClusters;
 import dev.kubeone.activities.run.Heartbeats;
 import dev.kubeone.hosts.HostException;
-import dev.kubeone.hosts.HostSession;
-import dev.kubeone.hosts.Hosts;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupAnswer;
 import dev.kubeone.model.backup.BackupRequest;
+import dev.kubeone.model.backup.LatestBackup;
 import dev.kubeone.model.backup.ScheduledBackup;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.sealing.age.AgeKey;
@@ -18,8 +17,8 @@ import dev.kubeone.steps.backup.BackupSource;
 import dev.kubeone.steps.backup.BackupTaker;
 import dev.kubeone.steps.backup.BackupVerifier;
 import dev.kubeone.steps.backup.MemberSnapshots;
-import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
+import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.steps.step.StepTime;
 import dev.kubeone.workflows.backup.Mailbox;
 import dev.kubeone.workflows.contract.BackupActivities;
@@ -37,12 +36,14 @@ public final class BackupActivitiesImpl implements BackupActivities {
     private static final Logger LOG = LoggerFactory.getLogger(BackupActivitiesImpl.class);
     private static final int MOST_RECIPIENTS = 100;
 
-    private final Hosts hosts;
+    private final KnownClusters clusters;
+    private final Recipients operators;
     private final EncryptedBackups store;
     private final WorkerKey key;
 
-    public BackupActivitiesImpl(Hosts hosts, EncryptedBackups store, WorkerKey key) {
-        this.hosts = hosts;
+    public BackupActivitiesImpl(KnownClusters clusters, EncryptedBackups store, WorkerKey key) {
+        this.clusters = clusters;
+        this.operators = new Recipients(store, clusters);
         this.store = store;
         this.key = key;
     }
@@ -59,9 +60,14 @@ public final class BackupActivitiesImpl implements BackupActivities {
         var cluster = request.cluster();
         requireValid(request);
         return switch (request.action()) {
-            case LIST -> new BackupAnswer(store.list(cluster), store.recipients(cluster), "", "");
+            case LIST ->
+                new BackupAnswer(
+                        listed(cluster, request.name()),
+                        request.manifest() == null ? operators.known(cluster) : operators.current(manifest(request)),
+                        "",
+                        "");
             case SET_RECIPIENTS -> {
-                store.setRecipients(cluster, recipients(request));
+                operators.set(manifest(request), recipients(request));
                 yield new BackupAnswer(List.of(), request.recipients(), "", "");
             }
             case CREATE -> located(take(manifest(request), false));
@@ -72,14 +78,19 @@ public final class BackupActivitiesImpl implements BackupActivities {
                 yield located(backup);
             }
             case DOWNLOAD -> transfers().download(toDownload(request), recipients(request));
-            case IMPORT -> located(transfers().receive(request, recipients(request), key));
+            case IMPORT ->
+                located(transfers()
+                        .receive(request, operators.known(cluster).isEmpty() ? recipients(request) : List.of(), key));
             case IMPORT_SNAPSHOT -> located(transfers().receiveSnapshot(request, key));
             case SNAPSHOT ->
-                transfers()
-                        .snapshot(
-                                new MemberSnapshots(this::session, LOG::info),
-                                manifest(request).controlPlane().hosts(),
-                                recipients(request));
+                clusters.on(
+                        manifest(request),
+                        request.action().what(),
+                        hosts -> transfers()
+                                .snapshot(
+                                        new MemberSnapshots(hosts::session, LOG::info),
+                                        manifest(request).controlPlane().hosts(),
+                                        recipients(request)));
         };
     }
 
@@ -99,11 +110,21 @@ public final class BackupActivitiesImpl implements BackupActivities {
 
     private Backup take(KubeOneCluster manifest, boolean scheduled) {
         var origin = Activity.getExecutionContext().getInfo().getWorkflowRunId();
-        return new BackupTaker(this::session, store, LOG::info)
-                .take(
-                        new BackupTaker.Order(manifest.name(), origin, scheduled),
-                        BackupSource.of(manifest),
-                        manifest.controlPlane().hosts());
+        return clusters.on(
+                manifest,
+                "create a backup",
+                hosts -> new BackupTaker(hosts::session, store, LOG::info)
+                        .take(
+                                new BackupTaker.Order(manifest.name(), origin, scheduled),
+                                BackupSource.of(manifest),
+                                manifest.controlPlane().hosts()));
+    }
+
+    private List<Backup> listed(String cluster, String name) {
+        var all = store.list(cluster);
+        return name.equals(BackupStore.LATEST)
+                ? LatestBackup.candidates(all, clusters.record(cluster).orElse(null))
+                : all;
     }
 
     /** Earlier clients resolve "latest" themselves, so a snapshot's name in a request does not prove that the user chose it. */
@@ -122,8 +143,11 @@ public final class BackupActivitiesImpl implements BackupActivities {
     }
 
     private BackupAnswer verify(Backup backup, KubeOneCluster manifest) {
-        var found = new BackupVerifier(this::session, store)
-                .verify(backup, manifest.controlPlane().hosts());
+        var found = clusters.on(
+                manifest,
+                "verify the backup",
+                hosts -> new BackupVerifier(hosts::session, store)
+                        .verify(backup, manifest.controlPlane().hosts()));
         return BackupAnswer.of(store.find(backup.cluster(), backup.name()), found);
     }
 
@@ -139,10 +163,6 @@ public final class BackupActivitiesImpl implements BackupActivities {
                 .build();
         return new Transfers(
                 store, new Mailbox(context.getWorkflowClient(), execution, "the client", StepTime.REAL::pause));
-    }
-
-    private HostSession session(HostConfig host) {
-        return hosts.session(HostAddresses.of(host));
     }
 
     private static void requireValid(BackupRequest request) {

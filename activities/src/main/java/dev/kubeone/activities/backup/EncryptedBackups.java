@@ -118,8 +118,10 @@ public final class EncryptedBackups implements BackupStore {
     @Override
     public Backup keep(BackupContents contents, SnapshotStore.Content snapshot) {
         var cluster = contents.backup().cluster();
-        var backup =
-                contents.backup().toBuilder().recipients(recipients(cluster)).build();
+        var operators = Stream.concat(contents.backup().recipients().stream(), recipients(cluster).stream());
+        var backup = contents.backup().toBuilder()
+                .recipients(operators.distinct().toList())
+                .build();
         var all = Stream.concat(backup.recipients().stream(), Stream.of(ownRecipient()))
                 .toList();
         files.write(cluster, archive(backup), file -> {

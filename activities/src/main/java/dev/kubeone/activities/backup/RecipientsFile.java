@@ -11,7 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The public keys for which a cluster's backups are encrypted, one per line. The first line is a MAC, so that write
+ * The public keys for which the backups of a cluster without a record are encrypted, one per line.
+ * The first line is a MAC, so that write
  * access to the store is not enough to add a recipient.
  */
 record RecipientsFile(ArchiveFiles files, WorkerKey key) {
@@ -39,6 +40,10 @@ record RecipientsFile(ArchiveFiles files, WorkerKey key) {
     }
 
     void write(String cluster, List<String> recipients) {
+        if (recipients.isEmpty()) {
+            files.delete(cluster, NAME);
+            return;
+        }
         var text = macs(cluster, recipients).get(0) + "\n" + String.join("\n", recipients) + "\n";
         files.write(cluster, NAME, file -> file.write(text.getBytes(UTF_8)));
     }

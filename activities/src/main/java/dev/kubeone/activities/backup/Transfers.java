@@ -55,10 +55,10 @@ record Transfers(EncryptedBackups store, Mailbox mailbox) {
         });
     }
 
-    /** @param recipients become the cluster's recipients if it has none, as on a new worker */
+    /** @param recipients are added to the cluster's; empty if the worker knows some */
     Backup receive(BackupRequest request, List<String> recipients, WorkerKey key) {
         var backup = store.receive(request.cluster(), request.name(), new Receiver(mailbox), fileKey(request, key));
-        if (store.recipients(backup.cluster()).isEmpty()) {
+        if (!recipients.isEmpty()) {
             store.setRecipients(backup.cluster(), recipients);
         }
         return backup;

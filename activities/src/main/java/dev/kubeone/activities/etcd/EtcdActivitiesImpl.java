@@ -1,6 +1,7 @@
 package dev.kubeone.activities.etcd;
 
-import dev.kubeone.hosts.Hosts;
+import dev.kubeone.activities.record.KnownClusters;
+import dev.kubeone.activities.record.OpenRuns;
 import dev.kubeone.model.etcd.DefragmentRequest;
 import dev.kubeone.model.etcd.Defragmented;
 import dev.kubeone.model.etcd.DisarmRequest;
@@ -12,32 +13,40 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.etcd.space.DefragmentJobs;
 import dev.kubeone.steps.etcd.space.EtcdGateway;
 import dev.kubeone.steps.etcd.space.EtcdMaintainer;
-import dev.kubeone.steps.hosts.HostAddresses;
+import dev.kubeone.steps.record.ClusterHosts;
 import dev.kubeone.workflows.contract.EtcdActivities;
 import dev.kubeone.workflows.contract.FailureCodec;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Implements {@link EtcdActivities}. */
 public final class EtcdActivitiesImpl implements EtcdActivities {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdActivitiesImpl.class);
+    private static final String DEFRAGMENT = "defragment etcd";
 
-    private final Hosts hosts;
+    private final KnownClusters clusters;
+    private final OpenRuns runs;
 
-    public EtcdActivitiesImpl(Hosts hosts) {
-        this.hosts = hosts;
+    public EtcdActivitiesImpl(KnownClusters clusters, OpenRuns runs) {
+        this.clusters = clusters;
+        this.runs = runs;
     }
 
     @Override
     public EtcdStatus observeEtcd(EtcdStatusRequest request) {
-        return withoutRetry(() -> gateway(request.manifest()).status());
+        return on(
+                request.manifest(),
+                "check etcd",
+                hosts -> gateway(request.manifest(), hosts).status());
     }
 
     @Override
     public Defragmented defragmentEtcdMember(DefragmentRequest request) {
-        var etcd = maintainer(request.manifest());
-        return withoutRetry(() -> {
+        return on(request.manifest(), DEFRAGMENT, hosts -> {
+            hosts.confirmed(DEFRAGMENT, request.manifest().controlPlane().hosts());
+            runs.requireNoneElsewhere(request.manifest().name(), DEFRAGMENT, hosts.lock());
+            var etcd = maintainer(request.manifest(), hosts);
             if (request.compact()) {
                 etcd.compact()
                         .ifPresent(revision -> LOG.info(
@@ -51,23 +60,25 @@ public final class EtcdActivitiesImpl implements EtcdActivities {
 
     @Override
     public Disarmed disarmEtcdAlarms(DisarmRequest request) {
-        return withoutRetry(() -> maintainer(request.manifest()).disarm(request.member(), request.force()));
+        return on(
+                request.manifest(),
+                "disarm etcd's alarms",
+                hosts -> maintainer(request.manifest(), hosts).disarm(request.member(), request.force()));
     }
 
-    private EtcdGateway gateway(KubeOneCluster manifest) {
+    private static EtcdGateway gateway(KubeOneCluster manifest, ClusterHosts hosts) {
         return new EtcdGateway(
                 manifest.name(),
                 manifest.controlPlane().hosts(),
-                (host, command) -> hosts.session(HostAddresses.of(host)).run(command));
+                (host, command) -> hosts.session(host).run(command));
     }
 
-    private EtcdMaintainer maintainer(KubeOneCluster manifest) {
+    private static EtcdMaintainer maintainer(KubeOneCluster manifest, ClusterHosts hosts) {
         // On another port, a load balancer listens.
         var endpoint =
                 manifest.apiEndpoint().port() == 6443 ? manifest.apiEndpoint().host() : "";
-        var jobs = new DefragmentJobs(
-                manifest.controlPlane().hosts(), host -> hosts.session(HostAddresses.of(host)), endpoint);
-        return new EtcdMaintainer(gateway(manifest), jobs, line -> {
+        var jobs = new DefragmentJobs(manifest.controlPlane().hosts(), hosts::session, endpoint);
+        return new EtcdMaintainer(gateway(manifest, hosts), jobs, line -> {
             if (line != null) {
                 LOG.info("{}: {}", manifest.name(), line);
             }
@@ -75,9 +86,9 @@ public final class EtcdActivitiesImpl implements EtcdActivities {
     }
 
     /** An operator is waiting for the result, and decides whether to try again. */
-    private static <R> R withoutRetry(Supplier<R> work) {
+    private <R> R on(KubeOneCluster manifest, String what, Function<ClusterHosts, R> work) {
         try {
-            return work.get();
+            return clusters.on(manifest, what, work);
         } catch (OperatorException e) {
             // A worker that is stopping leaves the activity to another one.
             throw Thread.currentThread().isInterrupted()

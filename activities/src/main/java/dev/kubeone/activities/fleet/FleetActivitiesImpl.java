@@ -1,6 +1,6 @@
 package dev.kubeone.activities.fleet;
 
-import dev.kubeone.hosts.Hosts;
+import dev.kubeone.activities.record.KnownClusters;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -32,12 +32,14 @@ public final class FleetActivitiesImpl implements FleetActivities {
 
     private final WorkflowClient client;
     private final ClusterApis apis;
-    private final HealthObserver health;
+    private final KnownClusters clusters;
+    private final Clock clock;
 
-    public FleetActivitiesImpl(WorkflowClient client, Hosts hosts, ClusterApis apis, Clock clock) {
+    public FleetActivitiesImpl(WorkflowClient client, KnownClusters clusters, ClusterApis apis, Clock clock) {
         this.client = client;
         this.apis = apis;
-        this.health = new HealthObserver(hosts, apis, clock);
+        this.clusters = clusters;
+        this.clock = clock;
     }
 
     @Override
@@ -72,7 +74,9 @@ public final class FleetActivitiesImpl implements FleetActivities {
 
     private Condition ofSystem(KubeOneCluster manifest) {
         try {
-            return health.observe(manifest).worst();
+            return new HealthObserver(clusters.hostsOf(manifest), apis, clock)
+                    .observe(manifest)
+                    .worst();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw FailureCodec.encode(
@@ -81,7 +85,9 @@ public final class FleetActivitiesImpl implements FleetActivities {
     }
 
     private SoakCheck workloads(SoakCheck.Request request) {
-        try (var api = apis.connect(request.manifest().controlPlane().hosts())) {
+        var manifest = request.manifest();
+        try (var api = apis.connect(clusters.hostsOf(manifest)
+                .confirmed("reach the Kubernetes API", manifest.controlPlane().hosts()))) {
             var unavailable = api.workloads().all().stream()
                     .filter(workload -> !workload.whole())
                     .toList();

@@ -1,6 +1,8 @@
 package dev.kubeone.activities.observe;
 
 import dev.kubeone.activities.notices.Notices;
+import dev.kubeone.activities.record.KnownClusters;
+import dev.kubeone.activities.record.RecordInspection;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClosedPorts;
@@ -41,12 +43,12 @@ import dev.kubeone.steps.sequence.ClusterFindings;
 import dev.kubeone.steps.step.StepServices;
 import dev.kubeone.workflows.contract.FailureCodec;
 import dev.kubeone.workflows.contract.ObservationActivities;
-import dev.kubeone.workflows.history.EarlierManifests;
 import io.temporal.activity.Activity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -67,6 +69,13 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
     private final Secrets secrets;
     private final Components components;
     private final StepServices services;
+    private final Optional<RecordInspection> records;
+
+    /** For rehearsals, whose plans ignore the cluster's record and lock. */
+    public ObservationActivitiesImpl(
+            WorkerFacts worker, HostObserver observer, StepServices services, OsCatalog catalog, Notices notices) {
+        this(worker, observer, services, catalog, notices, Optional.empty());
+    }
 
     /**
      * Creates the activities.
@@ -75,7 +84,13 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
      * @param notices the receiver of findings
      */
     public ObservationActivitiesImpl(
-            WorkerFacts worker, HostObserver observer, StepServices services, OsCatalog catalog, Notices notices) {
+            WorkerFacts worker,
+            HostObserver observer,
+            StepServices services,
+            OsCatalog catalog,
+            Notices notices,
+            Optional<RecordInspection> records) {
+        this.records = records;
         this.worker = worker;
         this.observer = observer;
         this.apis = services.apis();
@@ -115,7 +130,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
                 .toList();
         var holders = own.isEmpty() ? request.formerControlPlanes() : own;
         // These runs expect the API to be down and do not need it, so they do not wait for its timeouts.
-        var expectedDown = (request.kind().needs(Facts.BACKUP) || request.kind().needs(Facts.ETCD_DATA))
+        var expectedDown = request.kind().rescuesEtcd()
                 && request.hosts().stream().noneMatch(host -> host.cluster().apiHealthy());
         if (holders.isEmpty() || expectedDown) {
             return ApiFacts.NONE;
@@ -157,10 +172,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
 
     @Override
     public FormerHosts findFormerHosts(KubeOneCluster manifest) {
-        var context = Activity.getExecutionContext();
-        return new EarlierManifests(
-                        context.getWorkflowClient(), context.getInfo().getActivityTaskQueue())
-                .formerHosts(manifest);
+        return records.map(known -> known.formerHosts(manifest)).orElse(FormerHosts.NONE);
     }
 
     @Override
@@ -168,7 +180,10 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
         try {
             var desired = new DesiredCluster(request.manifest(), components, request.files(), request.options())
                     .resolvedWith(secrets);
-            var view = ClusterView.of(desired, request.facts(), catalog);
+            var observed = ClusterView.of(desired, request.facts(), catalog);
+            var view = Optional.ofNullable(request.requester())
+                    .flatMap(requester -> records.map(known -> known.addedTo(observed, request.kind(), requester)))
+                    .orElse(observed);
             return AppliedManifest.addedTo(
                     Planner.plan(request.kind(), Inspections.added(request.kind(), view, services)), request, secrets);
         } catch (OperatorException e) {
@@ -219,7 +234,9 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
 
     @Override
     public MachinesAnswer machines(MachinesRequest request) {
-        try (var api = apis.connect(request.manifest().controlPlane().hosts())) {
+        var what = "reach the Kubernetes API";
+        var listed = request.manifest().controlPlane().hosts();
+        try (var api = apis.connect(clusters().on(request.manifest(), what, hosts -> hosts.confirmed(what, listed)))) {
             return new MachineCommands(api.machines())
                     .answer(request, Activity.getExecutionContext().getInfo().getWorkflowRunId());
         } catch (OperatorException e) {
@@ -227,10 +244,21 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
         }
     }
 
+    private KnownClusters clusters() {
+        return records.orElseThrow(() -> new IllegalStateException("a rehearsal has no requests outside its run"))
+                .clusters();
+    }
+
     @Override
     public KubeconfigAnswer readKubeconfig(KubeconfigRequest request) {
         try {
-            var kubeconfig = apis.kubeconfig(request.manifest().controlPlane().hosts());
+            var what = "read the admin kubeconfig";
+            var listed = request.manifest().controlPlane().hosts();
+            var kubeconfig = clusters()
+                    .on(
+                            request.manifest(),
+                            what,
+                            hosts -> hosts.first(what, listed, host -> apis.kubeconfig(List.of(host))));
             return new KubeconfigAnswer(Sealer.seal(
                     request.publicKeyset(),
                     kubeconfig.reveal().getBytes(StandardCharsets.UTF_8),

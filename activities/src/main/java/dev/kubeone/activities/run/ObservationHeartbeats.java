@@ -4,6 +4,7 @@ import dev.kubeone.workflows.contract.AccessActivities;
 import dev.kubeone.workflows.contract.EtcdActivities;
 import dev.kubeone.workflows.contract.FleetActivities;
 import dev.kubeone.workflows.contract.ObservationActivities;
+import dev.kubeone.workflows.contract.RecordActivities;
 import io.temporal.activity.ActivityExecutionContext;
 import io.temporal.common.interceptors.ActivityInboundCallsInterceptor;
 import io.temporal.common.interceptors.ActivityInboundCallsInterceptorBase;
@@ -15,12 +16,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Sends heartbeats for the activities that only observe, so that the loss of a worker is detected quickly. Steps send
+ * Sends heartbeats for the activities that are not steps, so that the loss of a worker is detected quickly. Steps send
  * separate heartbeats that include their progress.
  */
 public final class ObservationHeartbeats extends WorkerInterceptorBase {
     private static final Set<String> TYPES = Stream.of(
-                    ObservationActivities.class, AccessActivities.class, EtcdActivities.class, FleetActivities.class)
+                    ObservationActivities.class,
+                    AccessActivities.class,
+                    EtcdActivities.class,
+                    FleetActivities.class,
+                    RecordActivities.class)
             .flatMap(type -> POJOActivityInterfaceMetadata.newInstance(type).getMethodsMetadata().stream())
             .map(POJOActivityMethodMetadata::getActivityTypeName)
             .collect(Collectors.toUnmodifiableSet());

@@ -162,7 +162,7 @@ public final class StoredSnapshots implements SnapshotStore {
     }
 
     /** Sanitizes a name to prevent path traversal. */
-    static String safe(String name) {
+    public static String safe(String name) {
         return name.replaceAll("[^A-Za-z0-9._-]", "-").replaceFirst("^\\.", "-");
     }
 }

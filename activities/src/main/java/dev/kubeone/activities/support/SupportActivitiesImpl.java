@@ -2,6 +2,7 @@ package dev.kubeone.activities.support;
 
 import dev.kubeone.activities.run.RunLogs;
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.secret.LogMask;
 import dev.kubeone.model.support.SupportAnswer;
@@ -14,15 +15,17 @@ import dev.kubeone.steps.support.HostLogs;
 import dev.kubeone.workflows.contract.SupportActivities;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Implements {@link SupportActivities}. */
 public final class SupportActivitiesImpl implements SupportActivities {
-    private final HostLogs hosts;
+    private final Function<KubeOneCluster, Hosts> hosts;
     private final RunLogs steps;
     private final Secrets secrets;
 
-    public SupportActivitiesImpl(Hosts hosts, RunLogs steps, Secrets secrets) {
-        this.hosts = new HostLogs(hosts);
+    /** @param hosts returns the hosts of a manifest's cluster */
+    public SupportActivitiesImpl(Function<KubeOneCluster, Hosts> hosts, RunLogs steps, Secrets secrets) {
+        this.hosts = hosts;
         this.steps = steps;
         this.secrets = secrets;
     }
@@ -47,7 +50,7 @@ public final class SupportActivitiesImpl implements SupportActivities {
         return request.manifest().hosts().stream()
                 .filter(host -> host.displayName().equals(request.host()))
                 .findFirst()
-                .map(hosts::read)
+                .map(host -> new HostLogs(hosts.apply(request.manifest())).read(host))
                 .orElseGet(() -> steps.tails(request.manifest().name(), request.runId()));
     }
 

@@ -15,7 +15,7 @@ final class AcceptLossOption {
             paramLabel = "KIND",
             description =
                     "Do not block the plan for this kind of loss: settings that the manifest lacks, local volumes of removed "
-                            + "hosts, or newer versions of components. One or more of: ${COMPLETION-CANDIDATES}.")
+                            + "hosts, newer versions of components, the changes of a later manifest, or an earlier cluster of the same name. One or more of: ${COMPLETION-CANDIDATES}.")
     private List<Loss> kinds = new ArrayList<>();
 
     /** A request without the flag has no such field. */

@@ -66,7 +66,7 @@ final class BackupCommand implements Runnable {
         var given = recipients.checked();
         return target.withManifest(root, cluster, hostKeys, (manifest, server) -> {
             var dialogue = new BackupDialogue(output.screen(root), server);
-            dialogue.ensureRecipients(manifest.name(), given, key.key(root.console()));
+            dialogue.ensureRecipients(manifest, given, key.key(root.console()));
             return dialogue.create(manifest, verify);
         });
     }

@@ -82,7 +82,7 @@ final class BackupScheduleCommand implements Runnable {
         var root = parent.root();
         return target.withManifest(root, cluster, hostKeys, (manifest, server) -> {
             var screen = output.screen(root);
-            new BackupDialogue(screen, server).ensureRecipients(manifest.name(), given, key.key(root.console()));
+            new BackupDialogue(screen, server).ensureRecipients(manifest, given, key.key(root.console()));
             var view = new BackupSchedules(server).set(new ScheduledBackup(manifest, keep, seconds, !unverified), when);
             if (server.local()) {
                 root.console().err().println("warning: backups are taken only while the local server and worker run");

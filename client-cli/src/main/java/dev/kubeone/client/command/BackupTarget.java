@@ -17,7 +17,7 @@ final class BackupTarget {
             names = "--cluster",
             defaultValue = "",
             paramLabel = "NAME",
-            description = "Cluster name, instead of a manifest. Hosts are taken from its latest run.")
+            description = "Cluster name, instead of a manifest. Hosts are taken from the last manifest that ran.")
     private String cluster;
 
     @Mixin

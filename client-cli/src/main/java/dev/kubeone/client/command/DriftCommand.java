@@ -39,7 +39,7 @@ final class DriftCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "",
             paramLabel = "CLUSTER",
-            description = "Cluster to compare with the manifest of its latest run. If omitted, -m is used.")
+            description = "Cluster to compare with the last manifest that ran. If omitted, -m is used.")
     private String cluster;
 
     @Mixin
@@ -57,9 +57,11 @@ final class DriftCommand implements Callable<Integer> {
             var screen = output.screen(root);
             RunRequest request;
             if (file == null) {
-                var started = new Runs(server).latest(name).command();
-                screen = screen.about(started.manifest().isEmpty() ? ANY_MANIFEST : started);
                 var latest = new Kubeconfigs(server).requestOf(name);
+                screen = screen.about(new Runs(server)
+                        .commandOf(name)
+                        .filter(started -> !started.manifest().isEmpty())
+                        .orElse(ANY_MANIFEST));
                 request = new RunRequest(latest.manifest(), latest.files(), false, true, who, RunOptions.NONE);
             } else {
                 var sealed = manifest.sealed(file, server, root);

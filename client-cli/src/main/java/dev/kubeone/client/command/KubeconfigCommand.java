@@ -38,7 +38,7 @@ final class KubeconfigCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "",
             paramLabel = "CLUSTER",
-            description = "Cluster name. Uses the hosts from its latest run instead of a manifest. For a cluster named "
+            description = "Cluster name. Uses the hosts of the last manifest that ran. For a cluster named "
                     + "generate, put -- before the name.")
     private String cluster;
 

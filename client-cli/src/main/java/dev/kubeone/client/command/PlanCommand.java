@@ -3,9 +3,11 @@ package dev.kubeone.client.command;
 import dev.kubeone.client.dialogue.PlanDialogue;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.manifests.loading.CredentialCheck;
+import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,6 +28,8 @@ import picocli.CommandLine.ParentCommand;
             "  kubeone-client plan -m kubeone.yaml --upgrade -o json"
         })
 final class PlanCommand implements Callable<Integer> {
+    private static final String DETAILED = "--detailed-exitcode";
+
     @ParentCommand
     private RootCommand root;
 
@@ -47,6 +51,12 @@ final class PlanCommand implements Callable<Integer> {
     @Mixin
     private AcceptLossOption losses;
 
+    @Option(
+            names = DETAILED,
+            description = "Exit with 0 if there are no changes, 2 if there are, and 1 on any error, as Terraform does. "
+                    + "Plans what apply would do, unless a flag selects another operation.")
+    private boolean detailed;
+
     @ArgGroup
     private final Kind kind = new Kind();
 
@@ -64,7 +74,7 @@ final class PlanCommand implements Callable<Integer> {
         @Option(names = "--remove-hosts", description = "Plan an apply that removes or replaces hosts.")
         private boolean removeHosts;
 
-        private RunKind kind() {
+        private RunKind kind(RunKind otherwise) {
             if (removeHosts) {
                 return RunKind.APPLY;
             }
@@ -74,24 +84,34 @@ final class PlanCommand implements Callable<Integer> {
             if (reset) {
                 return RunKind.RESET;
             }
-            return upgrade ? RunKind.UPGRADE : RunKind.INSTALL;
+            return upgrade ? RunKind.UPGRADE : otherwise;
         }
     }
 
     @Override
     public Integer call() {
         var file = manifest.load(root.console());
-        if (kind.kind().appliesManifest()) {
+        var selected = kind.kind(detailed ? RunKind.APPLY : RunKind.INSTALL);
+        if (selected.appliesManifest()) {
             CredentialCheck.requireLongLived(file);
         }
         file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
         try (var server = root.connect(Purpose.WORK)) {
             hostKeys.confirm(file.manifest(), server, root.console());
-            return new PlanDialogue(kind.kind(), output.screen(root).naming(all), diff)
-                    .run(
-                            manifest.sealed(file, server, root),
-                            losses.addTo(kind.removeHosts ? ApplyCommand.REMOVING_HOSTS : RunOptions.NONE),
-                            server);
+            var options = selected.needs(RunKind.Facts.LEAVING_HOSTS)
+                    ? RunOptions.of(new RunKind.ApplyOptions(FixOption.all(), kind.removeHosts))
+                    : RunOptions.NONE;
+            return new PlanDialogue(selected, output.screen(root).naming(all), diff)
+                    .countingStepsAsDrift(detailed)
+                    .run(manifest.sealed(file, server, root), losses.addTo(options), server);
         }
+    }
+
+    /** Translates the exit code of any command line with the flag, because an invalid one must not exit with 2 either. */
+    static int exitCode(int usual, String... arguments) {
+        if (usual == 0 || Stream.of(arguments).noneMatch(word -> word.matches(DETAILED + "(=(?i:1|t|true))?"))) {
+            return usual;
+        }
+        return usual == FailureKind.DRIFT.exitCode() ? 2 : 1;
     }
 }

@@ -21,7 +21,8 @@ public final class Program {
 
     public static int run(Dialect dialect, String[] arguments, ConsoleContext console, ServerAccess servers) {
         var line = line(dialect, console, servers, arguments);
-        return line.execute(Invocation.arranged(dialect, line.getCommandSpec(), arguments));
+        return PlanCommand.exitCode(
+                line.execute(Invocation.arranged(dialect, line.getCommandSpec(), arguments)), arguments);
     }
 
     static CommandLine line(ConsoleContext console, ServerAccess servers) {

@@ -4,6 +4,7 @@ import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -49,6 +50,9 @@ final class StartResetCommand extends StartRunCommand {
     @Option(names = "--destroy-control-plane-load-balancer", hidden = true)
     private boolean destroyLoadBalancer;
 
+    @Mixin
+    private AcceptLossOption losses;
+
     StartResetCommand() {
         super(RunKind.RESET);
     }
@@ -66,6 +70,7 @@ final class StartResetCommand extends StartRunCommand {
     @Override
     RunOptions options() {
         var keep = keepMachines || !destroyWorkers.orElse(true);
-        return RunOptions.of(new RunKind.ResetOptions(removeBinaries, keep, removeVolumes, removeLbServices));
+        return losses.addTo(
+                RunOptions.of(new RunKind.ResetOptions(removeBinaries, keep, removeVolumes, removeLbServices)));
     }
 }

@@ -43,8 +43,25 @@ public final class BackupDialogue {
      *
      * @param given public keys that replace the current ones; if empty and there are none, {@code key} is used
      */
-    public void ensureRecipients(String cluster, List<String> given, BackupKeyFile key) {
-        var current = requests.list(cluster).recipients();
+    public void ensureRecipients(KubeOneCluster manifest, List<String> given, BackupKeyFile key) {
+        var cluster = manifest.name();
+        var named = manifest.backupRecipients();
+        if (!given.isEmpty() && !named.isEmpty()) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "set the recipients of backups",
+                    cluster,
+                    "the manifest names them in backupRecipients",
+                    "change that field instead of passing --recipient, then run kubeone-client apply");
+        }
+        // Fails quickly if there is no worker, whereas a request with a manifest may take hours.
+        WorkerKeys.ask(server);
+        var current = requests.send(BackupRequest.of(Action.LIST, manifest, "", List.of()))
+                .recipients();
+        if (current.isEmpty() && !named.isEmpty()) {
+            setRecipients(manifest, named);
+            return;
+        }
         if (given.isEmpty() && key.named() && !current.isEmpty()) {
             if (key.keys().stream().map(AgeKey::recipient).noneMatch(current::contains)) {
                 throw new OperatorException(
@@ -57,17 +74,17 @@ public final class BackupDialogue {
             }
         } else if (given.isEmpty() && current.isEmpty()) {
             var generated = key.generateIfMissing();
-            setRecipients(cluster, key.keys().stream().map(AgeKey::recipient).toList());
+            setRecipients(manifest, key.keys().stream().map(AgeKey::recipient).toList());
             notice((generated ? "Generated the backup key " : "Using the backup key ") + key.path() + ".");
             notice("Keep a copy away from this machine. If the worker is lost, only this key can decrypt the backups.");
         } else if (!given.isEmpty() && !given.equals(current)) {
-            setRecipients(cluster, given);
+            setRecipients(manifest, given);
             notice("New backups are encrypted for " + String.join(", ", given) + ".");
         }
     }
 
-    private void setRecipients(String cluster, List<String> recipients) {
-        requests.send(BackupRequest.of(Action.SET_RECIPIENTS, cluster, "", recipients));
+    private void setRecipients(KubeOneCluster manifest, List<String> recipients) {
+        requests.send(BackupRequest.of(Action.SET_RECIPIENTS, manifest, "", recipients));
     }
 
     public int create(KubeOneCluster manifest, boolean verify) {
@@ -83,7 +100,8 @@ public final class BackupDialogue {
         var found = requests.list(cluster);
         var lines = new ArrayList<>(
                 found.backups().isEmpty()
-                        ? List.of(cluster + " has no backups. To take one: kubeone-client backup create")
+                        ? List.of(cluster
+                                + " has no backups in this worker's store. To take one: kubeone-client backup create")
                         : BackupText.table(found.backups(), screen.nowMs()));
         if (!found.recipients().isEmpty()) {
             lines.addAll(List.of("", "New backups are encrypted for " + String.join(", ", found.recipients()) + "."));
@@ -167,8 +185,14 @@ public final class BackupDialogue {
         return answer(deleted, "location", List.of("Deleted backup " + backup.name() + " of " + cluster + "."));
     }
 
+    /** The worker decides which backups latest may select. */
+    private List<Backup> candidates(String cluster, String name) {
+        return requests.send(BackupRequest.of(Action.LIST, cluster, name, List.of()))
+                .backups();
+    }
+
     private Backup latestArchive(String cluster) {
-        return requests.list(cluster).backups().stream()
+        return candidates(cluster, LATEST).stream()
                 .filter(Backup::full)
                 .findFirst()
                 .orElseThrow(() -> new OperatorException(
@@ -180,7 +204,7 @@ public final class BackupDialogue {
     }
 
     private Backup find(String cluster, String name) {
-        return requests.list(cluster).backups().stream()
+        return candidates(cluster, name).stream()
                 .filter(backup -> name.equals(LATEST) || backup.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new OperatorException(

@@ -25,6 +25,7 @@ public final class PlanDialogue {
     private final RunKind kind;
     private final Screen screen;
     private final boolean differences;
+    private boolean stepsAreDrift;
 
     public PlanDialogue(RunKind kind, Screen screen) {
         this(kind, screen, false);
@@ -35,6 +36,12 @@ public final class PlanDialogue {
         this.kind = kind;
         this.screen = screen;
         this.differences = differences;
+    }
+
+    /** Sets whether a plan with steps has the exit code of drift. */
+    public PlanDialogue countingStepsAsDrift(boolean whether) {
+        stepsAreDrift = whether;
+        return this;
     }
 
     /** Returns the exit code: 0 if the plan can run, otherwise the code for its blockers or findings. */
@@ -67,10 +74,12 @@ public final class PlanDialogue {
         Forecast.by(runs.earlier(plan.get().cluster())).whole(plan.get()).ifPresent(lines::add);
         runs.atWork(plan.get().cluster()).map(this::atWork).ifPresent(lines::add);
         screen.answer(plan.get(), lines);
-        if (!plan.get().findings().isEmpty()) {
-            return FailureKind.DRIFT.exitCode();
+        if (!plan.get().blockers().isEmpty()) {
+            return blocked(snapshot.status().get());
         }
-        return plan.get().blockers().isEmpty() ? 0 : blocked(snapshot.status().get());
+        return plan.get().findings().isEmpty() && (!stepsAreDrift || plan.get().nothingToDo())
+                ? 0
+                : FailureKind.DRIFT.exitCode();
     }
 
     private Plan withReleaseWarnings(Plan plan, RunRequest request) {

@@ -46,7 +46,7 @@ public final class BackupText {
             return "Could not check the backups: " + status.error();
         }
         if (status.latestTakenAtMs() == 0) {
-            return "Backups: none. To take one: kubeone-client backup create";
+            return "Backups: none in this worker's store. To take one: kubeone-client backup create";
         }
         return "Backups: the latest is " + Durations.whole(nowMs - status.latestTakenAtMs()) + " old; "
                 + (status.verifiedTakenAtMs() == 0

@@ -41,6 +41,12 @@ public record HealthText(ClusterHealth health, long nowMs, boolean all) {
                     ink.attention("Reboot required: ") + HostNames.text(health.rebootRequired())
                             + " → kubeone-client reboot --if-required -m FILE"));
         }
+        if (!health.newerPatch().isEmpty()) {
+            lines.addAll(List.of(
+                    "",
+                    "Kubernetes " + health.newerPatch()
+                            + " is available → set versions.kubernetes, then run kubeone-client apply -m FILE"));
+        }
         var backups = health.backups();
         if (backups != null) {
             lines.addAll(List.of("", oneLine(BackupText.status(backups, nowMs))));

@@ -27,6 +27,7 @@ import dev.kubeone.workflows.orchestration.HostKeysWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ImportWorkflowImpl;
 import dev.kubeone.workflows.orchestration.InstallWorkflowImpl;
 import dev.kubeone.workflows.orchestration.KubeconfigWorkflowImpl;
+import dev.kubeone.workflows.orchestration.LookupWorkflowImpl;
 import dev.kubeone.workflows.orchestration.MachinesWorkflowImpl;
 import dev.kubeone.workflows.orchestration.PkiArchiveWorkflowImpl;
 import dev.kubeone.workflows.orchestration.ReconcileWorkflowImpl;
@@ -148,11 +149,19 @@ abstract class CommandCase {
                 EtcdDefragmentWorkflowImpl.class,
                 EtcdDefragmentAllWorkflowImpl.class,
                 EtcdDisarmWorkflowImpl.class,
+                LookupWorkflowImpl.class,
                 MachinesWorkflowImpl.class,
                 RehearseWorkflowImpl.class,
                 WorkerKeyWorkflowImpl.class);
         worker.registerActivitiesImplementations(
-                cluster, (RehearseActivities) this::rehearsed, hostKeys, access, etcd, runExclusion(), cluster.steps());
+                cluster,
+                new ScriptedRecords(cluster),
+                (RehearseActivities) this::rehearsed,
+                hostKeys,
+                access,
+                etcd,
+                runExclusion(),
+                cluster.steps());
         temporal.start();
     }
 

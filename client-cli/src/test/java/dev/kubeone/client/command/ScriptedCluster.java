@@ -32,6 +32,7 @@ import io.temporal.activity.Activity;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.common.converter.EncodedValues;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,6 +47,7 @@ final class ScriptedCluster implements ObservationActivities {
     private final List<Plan> plans = new CopyOnWriteArrayList<>();
     private volatile CountDownLatch gate = new CountDownLatch(0);
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
+    final Map<String, PlanRequest> planned = new ConcurrentHashMap<>();
     final List<String> ran = new CopyOnWriteArrayList<>();
     final List<MachinesRequest> machineChanges = new CopyOnWriteArrayList<>();
     volatile CountDownLatch machineGate = new CountDownLatch(0);
@@ -101,6 +103,9 @@ final class ScriptedCluster implements ObservationActivities {
 
     @Override
     public Plan plan(PlanRequest request) {
+        if (!request.requester().planOnly()) {
+            planned.put(request.manifest().name(), request);
+        }
         return plans.size() > 1 ? plans.remove(0) : plans.get(0);
     }
 

@@ -1,6 +1,5 @@
 package dev.kubeone.client.run;
 
-import dev.kubeone.client.console.Pause;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -8,17 +7,15 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.record.LookupAnswer;
+import dev.kubeone.model.record.LookupRequest;
 import dev.kubeone.sealing.RecipientKey;
-import dev.kubeone.workflows.contract.Names;
-import dev.kubeone.workflows.history.EarlierManifests;
-import dev.kubeone.workflows.trust.RunStart;
 import dev.kubeone.workflows.trust.WorkflowTypes;
-import java.time.Duration;
 
 /** Fetches admin kubeconfigs, encrypted with a key that exists only in this process. */
 public final class Kubeconfigs {
 
-    private static final int MOST_POLLS = 30;
+    private static final String FIND = "find the cluster";
 
     private final Server server;
 
@@ -26,46 +23,44 @@ public final class Kubeconfigs {
         this.server = server;
     }
 
-    /** Returns the manifest of the cluster's latest run, {@linkplain #reaching reaching} the cluster. */
+    /** Returns the last manifest that ran under this name, {@linkplain #reaching reaching} the cluster. */
     public KubeOneCluster manifestOf(String cluster) {
-        return reaching(requestOf(cluster).manifest());
+        var found = lookUp(cluster, LookupRequest.Extent.MANIFEST);
+        return found.known().reaching(last(cluster, found).manifest());
     }
 
     /** Adds the control planes on which the cluster last ran, if the manifest has none of them. */
     public KubeOneCluster reaching(KubeOneCluster manifest) {
-        return new EarlierManifests(server.client(), server.at(manifest.site()).taskQueue()).reaching(manifest);
+        return lookUp(server.at(manifest.site()), manifest.name(), LookupRequest.Extent.HOSTS)
+                .known()
+                .reaching(manifest);
     }
 
-    /**
-     * Returns the request that started the cluster's latest run. Any client can start a run under a cluster's name, so its hosts
-     * and secret references are used only if a worker has accepted it.
-     */
+    /** Returns the last request that ran under this name. A run that was refused or never approved does not count. */
     public RunRequest requestOf(String cluster) {
-        var workflow = Names.clusterWorkflow(cluster);
-        for (var polls = 1; ; polls++) {
-            var run = new Runs(server).latest(cluster).describe();
-            var start = RunStart.read(server.client(), workflow, run.runId());
-            if (accepted(workflow, run.runId())
-                    || (start.continued() && accepted(workflow, start.event().getContinuedExecutionRunId()))) {
-                return start.input(RunRequest.class);
-            }
-            if (!run.state().open() || polls == MOST_POLLS) {
-                throw new OperatorException(
-                        run.state().open() ? FailureKind.HOST_UNREACHABLE : FailureKind.USAGE,
-                        "use the manifest of the latest run",
-                        cluster,
-                        "no worker has accepted that run",
-                        run.state().open()
-                                ? "check that a worker is running, then try again"
-                                : "pass the manifest with -m FILE if the command has that flag, or run kubeone-client apply first");
-            }
-            // A schedule may have started the run a moment ago.
-            Pause.of(Duration.ofSeconds(1));
-        }
+        return last(cluster, lookUp(cluster, LookupRequest.Extent.FILES));
     }
 
-    private boolean accepted(String workflow, String run) {
-        return RunStart.accepted(server.client(), workflow, run);
+    private LookupAnswer lookUp(String cluster, LookupRequest.Extent extent) {
+        return lookUp(server.at(new Runs(server).siteOf(cluster)), cluster, extent);
+    }
+
+    private static LookupAnswer lookUp(Server site, String cluster, LookupRequest.Extent extent) {
+        return WorkerRequest.start(site, WorkflowTypes.LOOKUP, FIND, cluster, new LookupRequest(cluster, extent))
+                .result(LookupAnswer.class);
+    }
+
+    private static RunRequest last(String cluster, LookupAnswer found) {
+        var last = found.last();
+        if (last == null || found.known().reset()) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    FIND,
+                    cluster,
+                    found.known().reset() ? "the cluster was reset" : "no manifest of that name has run on this worker",
+                    "pass the manifest with -m FILE if the command has that flag, or run kubeone-client apply first");
+        }
+        return last;
     }
 
     /** Returns the kubeconfig. The plaintext is available only in this process. */

@@ -16,6 +16,7 @@ import dev.kubeone.workflows.contract.StartCommand;
 import dev.kubeone.workflows.lock.RunExclusion;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.grpc.StatusRuntimeException;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowExecutionMetadata;
 import io.temporal.client.WorkflowNotFoundException;
@@ -198,6 +199,13 @@ public final class Runs {
         return describeLatest(cluster)
                 .map(run -> Names.siteOf(run.getTaskQueue()))
                 .orElse("");
+    }
+
+    /** Returns the command of the cluster's latest run, unless that has failed or the server no longer has it. */
+    public Optional<StartCommand> commandOf(String cluster) {
+        return describeLatest(cluster)
+                .filter(run -> run.getStatus() != WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_FAILED)
+                .map(any -> latest(cluster).command());
     }
 
     public Decisions decisions(RunReference reference) {

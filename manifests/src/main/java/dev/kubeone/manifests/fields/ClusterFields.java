@@ -65,6 +65,12 @@ public final class ClusterFields {
                     "Site whose workers manage the cluster, as in their `KUBEONE_SITE`. Not available in KubeOne.")
             .like("berlin");
 
+    static final Field<List<String>> BACKUP_RECIPIENTS = Kinds.texts(
+                    "backupRecipients",
+                    TextCheck.AGE_RECIPIENT,
+                    "Public keys for which backups are encrypted. If empty, the cluster keeps those that it has. Not available in KubeOne.")
+            .like("[age1ydj97npncsx472cq0729qts2xlz7lkagfnfvcatv560xrtrp33ys9wzmh4]");
+
     static final Field<List<HostConfig>> CONTROL_PLANE_HOSTS = Field.of(
             "hosts",
             new ListOf<>(HostFields.CONTROL_PLANE),
@@ -281,6 +287,7 @@ public final class ClusterFields {
             CustomizationFields.KUBEADM,
             CustomizationFields.FILES,
             HookFields.HOOKS,
+            BACKUP_RECIPIENTS,
             SITE);
 
     private ClusterFields() {}
@@ -320,6 +327,7 @@ public final class ClusterFields {
                 v.get(CustomizationFields.KUBEADM),
                 v.get(CustomizationFields.FILES),
                 v.get(HookFields.HOOKS),
+                v.get(BACKUP_RECIPIENTS),
                 v.get(SITE));
     }
 }

@@ -3,6 +3,7 @@ package dev.kubeone.manifests.rules;
 import dev.kubeone.manifests.bundle.BundleSystem;
 import dev.kubeone.manifests.schema.Check;
 import dev.kubeone.model.plan.Limit;
+import dev.kubeone.sealing.age.AgeKey;
 import java.util.function.Predicate;
 
 /** Validators for string values. An empty string represents an absent field and is never validated. */
@@ -62,6 +63,7 @@ public enum TextCheck implements Check<String> {
     FEATURE_GATE("feature gate", "a feature gate name such as SidecarContainers", "", Names::featureGate),
     PARAMETER("name", "a parameter name (letters, digits, _ and -)", "", Names::parameter),
     SSH_KEY("public key", "an SSH public key", "Use the contents of the .pub file", Names::sshKey),
+    AGE_RECIPIENT("public key", "an age public key", "Use the output of age-keygen -y KEY_FILE", AgeKey::isRecipient),
     CIPHER_SUITE(
             "cipher suite",
             "a TLS cipher suite supported by Kubernetes, such as TLS_AES_128_GCM_SHA256",

@@ -146,6 +146,7 @@
 - {path: upgrade.returnMinutes, effect: CLIENT, text: "Sets how long the next upgrade waits at the end for unreachable workers."}
 
 - {path: upgrade.rebootMinutes, effect: CLIENT, text: "Sets how long the next patch or reboot waits for a host to return."}
+- {path: backupRecipients, effect: CLIENT, text: "The cluster's record gets these keys, for which later backups are encrypted."}
 - {path: site, effect: CLIENT, text: "The workers of another site manage the cluster. They need their own access to its hosts, secrets and backups."}
 - {path: hooks, effect: CLIENT, text: "Sets the scripts and Jobs that run around the next drain."}
 

@@ -35,6 +35,7 @@ class FieldTablesTest {
             "hostPolicy.",
             "hooks.",
             "site",
+            "backupRecipients",
             "features.podSecurity.",
             "features.cisHardening.",
             "controlPlaneComponents.etcd.version",

@@ -2,6 +2,7 @@ package dev.kubeone.manifests.generated;
 
 import dev.kubeone.manifests.reference.ManifestExample;
 import dev.kubeone.manifests.rules.TextCheck;
+import dev.kubeone.sealing.age.AgeKey;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +126,11 @@ final class GeneratedTexts {
         texts.put(TextCheck.FLAG, random -> pick(random, List.of("v", "profiling", "max-requests-inflight", "2fa")));
         texts.put(TextCheck.FEATURE_GATE, random -> pick(random, List.of("A", "SidecarContainers", "Gate2")));
         texts.put(TextCheck.PARAMETER, random -> pick(random, List.of("_", "REGION", "my-parameter", "a1")));
+        texts.put(TextCheck.AGE_RECIPIENT, random -> {
+            var secret = new byte[32];
+            random.nextBytes(secret);
+            return AgeKey.of(secret).recipient();
+        });
         texts.put(TextCheck.SSH_KEY, random -> "ssh-ed25519 " + KEY + pick(random, List.of("", " me@example.com")));
         texts.put(
                 TextCheck.CIPHER_SUITE,

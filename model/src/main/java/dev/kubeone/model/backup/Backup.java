@@ -16,6 +16,7 @@ import java.util.List;
  * @param caHash the digest of the cluster CA, as in {@code HostFacts.ClusterState}
  * @param clusterUid the UID of the namespace kube-system, which survives rotations and restores but not the loss of
  *     the data; "" if unknown, as in archives of earlier releases
+ * @param clusterId the ID in the cluster's record; "" if it had none
  * @param hash etcd's hash of the keys, as reported by etcdutl
  * @param bytes the size of the snapshot
  * @param sha256 the digest of the snapshot, in hex
@@ -37,6 +38,7 @@ public record Backup(
         String endpoint,
         String caHash,
         String clusterUid,
+        String clusterId,
         long revision,
         long keys,
         String hash,
@@ -63,6 +65,7 @@ public record Backup(
 
     public Backup {
         clusterUid = clusterUid == null ? "" : clusterUid;
+        clusterId = clusterId == null ? "" : clusterId;
         controlPlanes = controlPlanes == null ? List.of() : List.copyOf(controlPlanes);
         recipients = recipients == null ? List.of() : List.copyOf(recipients);
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request about a cluster's backups.
  *
- * @param name the backup, or "" if the action has none
+ * @param name the backup, or "" if the action has none; for LIST, "latest" lists only what that name may select
  * @param manifest null unless the action connects to hosts
  * @param recipients age public keys: the operators' for SET_RECIPIENTS and IMPORT, or a temporary one that protects a
  *     bare snapshot in transit

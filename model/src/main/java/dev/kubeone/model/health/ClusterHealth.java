@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param components the Deployments and DaemonSets in the system namespaces; empty if the API is unavailable
  * @param backups does not affect {@link #health}; null from a worker of an earlier release
  * @param rebootRequired the hosts whose updates take effect only after a reboot; does not affect {@link #health}
+ * @param newerPatch a later patch release of the cluster's version in the hosts' repository, or ""
  */
 public record ClusterHealth(
         String cluster,
@@ -27,8 +28,10 @@ public record ClusterHealth(
         List<Component> components,
         List<Certificate> certificates,
         @Nullable BackupStatus backups,
-        List<String> rebootRequired) {
+        List<String> rebootRequired,
+        String newerPatch) {
     public ClusterHealth {
+        newerPatch = newerPatch == null ? "" : newerPatch;
         unreachable = List.copyOf(unreachable);
         nodes = List.copyOf(nodes);
         controlPlane = List.copyOf(controlPlane);
@@ -48,17 +51,52 @@ public record ClusterHealth(
             List<EtcdMember> etcd,
             List<Component> components,
             List<Certificate> certificates) {
-        this(cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, null, List.of());
+        this(cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, null, List.of(), "");
     }
 
     public ClusterHealth withBackups(BackupStatus status) {
         return new ClusterHealth(
-                cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, status, rebootRequired);
+                cluster,
+                api,
+                unreachable,
+                nodes,
+                controlPlane,
+                etcd,
+                components,
+                certificates,
+                status,
+                rebootRequired,
+                newerPatch);
     }
 
     public ClusterHealth withRebootRequired(List<String> hosts) {
         return new ClusterHealth(
-                cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, backups, hosts);
+                cluster,
+                api,
+                unreachable,
+                nodes,
+                controlPlane,
+                etcd,
+                components,
+                certificates,
+                backups,
+                hosts,
+                newerPatch);
+    }
+
+    public ClusterHealth withNewerPatch(String version) {
+        return new ClusterHealth(
+                cluster,
+                api,
+                unreachable,
+                nodes,
+                controlPlane,
+                etcd,
+                components,
+                certificates,
+                backups,
+                rebootRequired,
+                version);
     }
 
     /** Returns the worst result of all checks. */

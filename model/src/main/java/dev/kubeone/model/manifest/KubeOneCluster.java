@@ -45,6 +45,7 @@ public record KubeOneCluster(
         Kubeadm kubeadm,
         List<CustomFile> files,
         Hooks hooks,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> backupRecipients,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String site) {
     public KubeOneCluster {
         // These fields are absent in histories of older versions.
@@ -67,6 +68,7 @@ public record KubeOneCluster(
         kubeadm = kubeadm == null ? Kubeadm.DEFAULTS : kubeadm;
         files = files == null ? List.of() : List.copyOf(files);
         hooks = hooks == null ? Hooks.NONE : hooks;
+        backupRecipients = backupRecipients == null ? List.of() : List.copyOf(backupRecipients);
         site = site == null ? "" : site;
     }
 

@@ -28,6 +28,7 @@ import java.util.Map;
  * @param pausedSinceMs epoch milliseconds, or 0
  * @param awaitsHostsSinceMs when the run started waiting for quarantined hosts, in epoch milliseconds, or 0
  * @param notified the last notification that was sent
+ * @param lockEpoch that of the run's lock, or 0 if it has none
  */
 @RecordBuilder
 public record CarriedRun(
@@ -47,4 +48,5 @@ public record CarriedRun(
         List<String> approvedParts,
         long pausedSinceMs,
         long awaitsHostsSinceMs,
-        String notified) {}
+        String notified,
+        long lockEpoch) {}

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param source the inputs for rendering objects that the step identifies by digest; null for other steps and in older
  *     histories
  * @param workers the worker nodes that a workload gate may diagnose; empty for other steps and in older histories
+ * @param lockEpoch that of the run's lock, or 0 if it has none
  */
 @RecordBuilder
 public record StepInput(
@@ -31,7 +32,8 @@ public record StepInput(
         List<String> leftOut,
         NamedFiles files,
         @Nullable ObjectSource source,
-        List<HostConfig> workers) {
+        List<HostConfig> workers,
+        long lockEpoch) {
     public StepInput {
         workers = workers == null ? List.of() : List.copyOf(workers);
         files = files == null ? NamedFiles.NONE : files;

@@ -1,6 +1,7 @@
 package dev.kubeone.model.plan;
 
 import java.util.Collection;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -19,6 +20,7 @@ public record Difference(String path, String is, String should) {
     public static final String PRESENT = "present";
 
     private static final String DIGEST = "sha256:";
+    private static final String DELETED_UNLESS = " is deleted unless ";
 
     public Difference {
         path = path == null ? "" : path;
@@ -49,6 +51,21 @@ public record Difference(String path, String is, String should) {
     /** A free-text reason, such as "the host has not joined a cluster". */
     public static Difference because(String sentence) {
         return new Difference("", sentence, "");
+    }
+
+    /** An item that is deleted, unless a step that precedes the deletion finds a use for it. */
+    public static Difference unwantedUnless(String path, String condition) {
+        return because(path + DELETED_UNLESS + condition);
+    }
+
+    /** Returns the item that a step deletes, or may delete, because of this difference. */
+    public Optional<String> deleted() {
+        if (path.isEmpty()) {
+            return is.contains(DELETED_UNLESS)
+                    ? Optional.of(is.substring(0, is.indexOf(DELETED_UNLESS)))
+                    : Optional.empty();
+        }
+        return is.equals(PRESENT) && should.equals(ABSENT) ? Optional.of(path) : Optional.empty();
     }
 
     /** "containerd is 1.7.2, not 2.2"; "FILE is missing"; "FILE differs". */

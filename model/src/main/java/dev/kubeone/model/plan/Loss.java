@@ -11,7 +11,11 @@ public enum Loss {
     /** Local volumes on a host that is removed. */
     volumes,
     /** A component that is newer in the cluster than the one that the run deploys. */
-    versions;
+    versions,
+    /** What a later manifest has added, when an earlier one is applied again. */
+    changes,
+    /** An earlier cluster of the same name that was not reset. */
+    cluster;
 
     /** Returns the advice for accepting this loss. */
     public String advice() {

@@ -2,6 +2,7 @@ package dev.kubeone.model.plan;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.record.RecordPlan;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param action what the run does, as a verb phrase; absent from older histories, and not part of the hash
  * @param next commands to run after a successful run, each with an explanation; like {@code action}
  * @param manifests null in older histories, and unless the run brings the cluster to the state of its manifest; not part of the hash
+ * @param record null in older histories and in rehearsals; not part of the hash
  */
 @RecordBuilder
 public record Plan(
@@ -42,7 +44,8 @@ public record Plan(
         Map<String, Failure> quarantined,
         String action,
         List<String> next,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ManifestDigests manifests) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ManifestDigests manifests,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RecordPlan record) {
     public Plan {
         action = action == null ? "" : action;
         next = next == null ? List.of() : List.copyOf(next);

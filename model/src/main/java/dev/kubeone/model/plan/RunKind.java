@@ -299,6 +299,15 @@ public enum RunKind {
         return effect == Effect.MAINTAINS_HOSTS;
     }
 
+    /** Whether it is the remedy for lost etcd data or a lost quorum. */
+    public boolean rescuesEtcd() {
+        return needs(Facts.BACKUP) || needs(Facts.ETCD_DATA);
+    }
+
+    public boolean adopts() {
+        return this == ADOPT;
+    }
+
     public boolean needsAdmin() {
         return role == Role.ADMIN;
     }

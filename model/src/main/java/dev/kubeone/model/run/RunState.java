@@ -28,6 +28,11 @@ public enum RunState {
         return waitsForPerson;
     }
 
+    /** Whether the run has failed, or was refused or canceled. */
+    public boolean failed() {
+        return this == FAILED || this == REFUSED || this == CANCELLED;
+    }
+
     public boolean over() {
         return compareTo(DONE) >= 0;
     }

@@ -65,8 +65,7 @@ public record PlannedPruning(ClusterView view, List<Leftover> leftovers) {
             case LEFT_TO_RELEASE -> Difference.because(leftover.title() + " is left to its Helm release");
             case DELETED ->
                 mayBeAdopted(leftover)
-                        ? Difference.because(
-                                leftover.titleWithContents() + " is deleted unless a Helm release takes it over")
+                        ? Difference.unwantedUnless(leftover.titleWithContents(), "a Helm release takes it over")
                         : Difference.unwanted(leftover.titleWithContents());
         };
     }

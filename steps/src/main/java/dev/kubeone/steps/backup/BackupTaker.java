@@ -6,6 +6,9 @@ import dev.kubeone.hosts.HostSession;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupBuilder;
 import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.record.ClusterRecord;
+import dev.kubeone.steps.record.HostRecords;
+import dev.kubeone.steps.record.MarkFiles;
 import dev.kubeone.steps.snapshots.BackupContents;
 import dev.kubeone.steps.snapshots.BackupStore;
 import java.time.Instant;
@@ -48,6 +51,7 @@ public final class BackupTaker {
 
     private Backup keep(Order order, BackupSource source, MemberSnapshots.OnHost snapshot) {
         var state = ControlPlaneFiles.read(snapshot.session());
+        var record = new HostRecords(new MarkFiles(sessions, order.cluster())).read(snapshot.responding());
         var file = snapshot.file();
         var backup = BackupBuilder.builder()
                 .cluster(order.cluster())
@@ -62,6 +66,8 @@ public final class BackupTaker {
                 .endpoint(source.endpoint())
                 .caHash(state.caHash())
                 .clusterUid(state.clusterUid())
+                .clusterId(record.map(ClusterRecord::id).orElse(""))
+                .recipients(record.map(ClusterRecord::recipients).orElse(List.of()))
                 .revision(file.revision())
                 .keys(file.keys())
                 .hash(file.hash())

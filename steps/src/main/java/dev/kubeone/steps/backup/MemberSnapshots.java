@@ -37,8 +37,18 @@ public final class MemberSnapshots {
     private final Function<HostConfig, HostSession> sessions;
     private final Consumer<String> progress;
 
-    /** A snapshot file that exists until {@link #use} returns. */
-    public record OnHost(HostConfig host, HostSession session, String name, Instant takenAt, EtcdMember.Taken file) {
+    /**
+     * A snapshot file that exists until {@link #use} returns.
+     *
+     * @param responding the control planes whose members respond
+     */
+    public record OnHost(
+            HostConfig host,
+            HostSession session,
+            String name,
+            Instant takenAt,
+            EtcdMember.Taken file,
+            List<HostConfig> responding) {
 
         public void writeTo(OutputStream sink) throws IOException {
             new EtcdMember(session).read(name, sink);
@@ -56,11 +66,16 @@ public final class MemberSnapshots {
     /** Passes a snapshot to {@code work}. If that fails because of the host, the next member is tried. */
     public <R> R use(List<HostConfig> controlPlanes, Function<OnHost, R> work) {
         var problems = new ArrayList<String>();
-        for (var member : newestFirst(controlPlanes)) {
+        var members = newestFirst(controlPlanes);
+        var responding = members.stream()
+                .filter(member -> member.problem().isEmpty())
+                .map(Candidate::host)
+                .toList();
+        for (var member : members) {
             var why = member.problem();
             if (why.isEmpty()) {
                 try {
-                    return use(member.host(), work);
+                    return use(member.host(), responding, work);
                 } catch (RuntimeException e) {
                     if (!EtcdMember.hostsFault(e)) {
                         throw e;
@@ -110,7 +125,7 @@ public final class MemberSnapshots {
         }
     }
 
-    private <R> R use(HostConfig host, Function<OnHost, R> work) {
+    private <R> R use(HostConfig host, List<HostConfig> responding, Function<OnHost, R> work) {
         var session = sessions.apply(host);
         var member = new EtcdMember(session);
         var name = "backup-" + UUID.randomUUID();
@@ -126,7 +141,7 @@ public final class MemberSnapshots {
                         "etcdutl reports " + file.keys() + " keys at revision " + file.revision(),
                         "check the members: kubeone-client etcd status");
             }
-            return work.apply(new OnHost(host, session, name, now, file));
+            return work.apply(new OnHost(host, session, name, now, file, responding));
         } finally {
             remove(member, name);
         }

@@ -24,6 +24,8 @@ public final class HostFailures {
             case NO_SUDO -> FailureKind.NO_SUDO;
             case TIMED_OUT -> FailureKind.COMMAND_TIMED_OUT;
             case FENCED -> FailureKind.HELD_BY_ANOTHER_RUN;
+            case OTHER_CLUSTER -> FailureKind.REFUSED_BY_GUARD;
+            case FAILED -> FailureKind.COMMAND_FAILED;
             case CREDENTIALS -> FailureKind.CREDENTIALS;
         };
     }

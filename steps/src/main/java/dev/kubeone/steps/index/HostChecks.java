@@ -24,7 +24,8 @@ public final class HostChecks {
             dev.kubeone.steps.files.CustomFilesCheck.FILES,
             dev.kubeone.steps.hardening.HardeningCheck.HARDENING,
             dev.kubeone.steps.adoption.AdoptionCheck.ADOPTION,
-            dev.kubeone.steps.updates.UpdatesCheck.UPDATES);
+            dev.kubeone.steps.updates.UpdatesCheck.UPDATES,
+            dev.kubeone.steps.record.RecordCheck.RECORD);
 
     private HostChecks() {}
 }

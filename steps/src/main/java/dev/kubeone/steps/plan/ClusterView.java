@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,8 +110,13 @@ public final class ClusterView {
 
     /** Returns a copy that fixes all kinds of drift. */
     public ClusterView fixingAll() {
-        var all = desired.options().withFix(EnumSet.allOf(DriftKind.class));
-        return new ClusterView(desired.with(all), objects, facts, catalog, included, inspected);
+        return fixing(EnumSet.allOf(DriftKind.class));
+    }
+
+    /** Returns a copy that fixes only these kinds of drift. */
+    public ClusterView fixing(Set<DriftKind> kinds) {
+        return new ClusterView(
+                desired.with(desired.options().withFix(kinds)), objects, facts, catalog, included, inspected);
     }
 
     /** Whether the plan lists every difference, not only the first ones. */

@@ -12,7 +12,7 @@ public final class FormerCluster implements Guard {
             "list the previous control planes in the manifest together with one new one and run"
                     + " kubeone-client apply, then remove them from it and run kubeone-client apply --remove-hosts";
 
-    /** The end of the advice about a cluster that may be the manifest's own, although no retained run shows that. */
+    /** The end of the advice about a cluster that may be the manifest's own, although the worker does not know its hosts. */
     public static final String IF_OWN = "to replace the hosts of a running cluster, " + TWO_RUNS;
 
     @Override

@@ -22,7 +22,8 @@ public final class PlanDigest {
     public static String of(Plan plan) {
         try {
             ObjectNode content = CANONICAL.valueToTree(plan);
-            content.remove(List.of("findings", "action", "next", "manifests")); // these do not affect the steps
+            content.remove(
+                    List.of("findings", "action", "next", "manifests", "record")); // these do not affect the steps
             if (plan.quarantined().isEmpty()) {
                 content.remove("quarantined"); // matches plans of older versions
             }

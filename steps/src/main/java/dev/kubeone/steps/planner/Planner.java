@@ -14,6 +14,10 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.FormerCluster;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.PlanDigest;
+import dev.kubeone.steps.record.ClusterLocked;
+import dev.kubeone.steps.record.SameCluster;
+import dev.kubeone.steps.record.Standing;
+import dev.kubeone.steps.record.SupersededManifest;
 import dev.kubeone.steps.versions.UpgradeFirst;
 import dev.kubeone.steps.workloads.GatesBetweenDrains;
 import dev.kubeone.steps.workloads.UnhealthyComponents;
@@ -34,15 +38,22 @@ public final class Planner {
         // The preconditions of a completed action may no longer be met.
         var complete = completion.isRecorded(requested, view);
         var guards = complete ? List.<Guard>of() : guards(operation, view);
-        var blockers =
+        var failed =
                 guards.stream().flatMap(guard -> guard.blockers(view).stream()).toList();
         // Steps read facts that a blocked host may not have reported.
-        var proceeds = blockers.isEmpty() && !complete;
+        var proceeds = failed.isEmpty() && !complete;
         var outline = proceeds ? operation.outline(view) : Outline.EMPTY;
         var found = outline.findings().stream()
                 .flatMap(finding -> Stream.of(finding.what(), finding.what() + " → " + finding.next()))
                 .toList();
-        var notes = proceeds ? operation.notes(view) : List.<String>of();
+        var superseded = SupersededManifest.of(whole);
+        var notes = Stream.of(
+                        proceeds ? operation.notes(view).stream() : Stream.<String>of(),
+                        ClusterLocked.note(whole, operation.onlyReports(view)).filter(any -> proceeds).stream(),
+                        superseded.filter(any -> proceeds).flatMap(SupersededManifest::note).stream(),
+                        Standing.of(whole).filter(any -> proceeds).flatMap(Standing::note).stream())
+                .flatMap(texts -> texts)
+                .toList();
         var warnings = Stream.of(
                         guards.stream().flatMap(guard -> guard.warnings(view).stream()),
                         notes.stream(),
@@ -57,6 +68,8 @@ public final class Planner {
                 .flatMap(stage -> stage.lanes().stream())
                 .flatMap(lane -> lane.steps().stream())
                 .toList();
+        var blockers =
+                proceeds ? superseded.map(manifest -> manifest.blockers(steps)).orElse(failed) : failed;
         // The workloads of a cluster that is being removed cannot become available again.
         var stages = kind.removesCluster() ? outline.stages() : GatesBetweenDrains.addedTo(outline.stages(), view);
         var unsigned = PlanBuilder.builder()
@@ -79,6 +92,9 @@ public final class Planner {
                 .hash("")
                 .rollout(outline.batchPolicy())
                 .quarantined(blockers.isEmpty() ? quarantine.hosts() : Map.of())
+                .record(Standing.of(whole)
+                        .map(standing -> new RecordPlanner(whole, standing).plan(outline))
+                        .orElse(null))
                 .build();
         // Symptoms contain restart counts and container names, which would change the hash before approval.
         var symptoms = new UnhealthyComponents().warnings(view);
@@ -94,12 +110,20 @@ public final class Planner {
         return Operations.of(kind).completion(view).isRecorded(kind, view);
     }
 
-    /** Other blockers would only distract from a cluster on other hosts, or from a missing adoption or upgrade. */
+    /** Other blockers would only distract from another run, another cluster, a cluster on other hosts, or from a missing adoption or upgrade. */
     static List<Guard> guards(Operation operation, ClusterView view) {
+        var locked = new ClusterLocked();
+        if (!operation.onlyReports(view) && !locked.blockers(view).isEmpty()) {
+            return List.of(locked);
+        }
         var elsewhere = new FormerCluster();
         if (!elsewhere.blockers(view).isEmpty()
                 && !(operation.onlyReports(view) && view.facts().api().reachable())) {
             return List.of(elsewhere);
+        }
+        var sameCluster = new SameCluster();
+        if (!sameCluster.blockers(view).isEmpty()) {
+            return List.of(sameCluster);
         }
         if (Ownership.isForeign(view) && !operation.acceptsForeignCluster(view)) {
             return List.of(new Ownership());

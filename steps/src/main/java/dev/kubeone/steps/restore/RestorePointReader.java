@@ -7,6 +7,7 @@ import dev.kubeone.hosts.HostSession;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.backup.LatestBackup;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -16,6 +17,8 @@ import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.record.ObservedRecord;
+import dev.kubeone.steps.record.Standing;
 import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.steps.snapshots.SnapshotObjects;
 import dev.kubeone.steps.snapshots.StoredObject;
@@ -41,7 +44,7 @@ public final class RestorePointReader {
     /** @throws OperatorException if the backup does not exist, cannot be decrypted or is damaged */
     public RestorePoint read(ClusterView view) {
         var options = view.options(RunKind.RestoreOptions.class);
-        var backup = find(view.manifest().name(), options.backup());
+        var backup = find(view, options.backup());
         var objects = SnapshotObjects.read(sink -> store.snapshot(backup, sink));
         var contents = store.contents(backup);
         var files = new ArchivedFiles(contents);
@@ -71,13 +74,19 @@ public final class RestorePointReader {
     }
 
     /** A restore that is started again must not pick the backup that its first attempt took. */
-    private Backup find(String cluster, String name) {
-        return name.equals(BackupStore.LATEST)
-                ? store.list(cluster).stream()
-                        .filter(backup -> !backup.precedesRestore())
-                        .findFirst()
-                        .orElseGet(() -> store.find(cluster, name))
-                : store.find(cluster, name);
+    private Backup find(ClusterView view, String name) {
+        var cluster = view.manifest().name();
+        if (!name.equals(BackupStore.LATEST)) {
+            return store.find(cluster, name);
+        }
+        var all = store.list(cluster);
+        var others = all.stream().filter(backup -> !backup.precedesRestore()).toList();
+        var record = new ObservedRecord(view)
+                .record()
+                .or(() -> Standing.of(view).map(standing -> standing.known().record()));
+        return LatestBackup.candidates(others.isEmpty() ? all : others, record.orElse(null)).stream()
+                .findFirst()
+                .orElseGet(() -> store.find(cluster, name));
     }
 
     private static Optional<KubeOneCluster> manifest(String text) {

@@ -6,6 +6,7 @@ import dev.kubeone.steps.etcd.EtcdCluster;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.record.ObservedRecord;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -99,7 +100,8 @@ public final class LeavingHosts {
                                     : "run kubectl delete node " + host.nodeName()));
         }
         if (facts.cluster().any()
-                && !facts.cluster().owner().equals(view.manifest().name())) {
+                && (!facts.cluster().owner().equals(view.manifest().name())
+                        || new ObservedRecord(view).otherId(facts).isPresent())) {
             return Problem.of(
                     " and is kept because the host at " + host.config().publicAddress()
                             + " is not marked as part of this cluster",

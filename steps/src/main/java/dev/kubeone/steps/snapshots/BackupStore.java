@@ -56,14 +56,14 @@ public interface BackupStore {
     void snapshot(Backup backup, OutputStream sink);
 
     /**
-     * Encrypts a backup for the worker and the {@link #recipients}, stores it, and checks it by reading it back. It is
+     * Encrypts a backup for the worker, its own recipients and the {@link #recipients}, stores it, and checks it by reading it back. It is
      * listed only after that.
      *
      * @return the metadata as stored
      */
     Backup keep(BackupContents contents, SnapshotStore.Content snapshot);
 
-    /** Returns the operators' public keys for which new backups are encrypted. */
+    /** Returns the operators' public keys that were set for a cluster without a record, until a run moves them into one. */
     List<String> recipients(String cluster);
 
     /** Records {@link Backup#verifiedAtMs} of a full backup. */

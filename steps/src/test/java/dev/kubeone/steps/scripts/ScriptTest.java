@@ -55,7 +55,7 @@ class ScriptTest {
     @ParameterizedTest
     @MethodSource("families")
     void everyFamilyScriptBelongsToAStep(OsFamily family) throws IOException {
-        var known = Stream.concat(names(), Stream.of("functions", "keys", "observe", "updates", "bundle"))
+        var known = Stream.concat(names(), Stream.of("functions", "keys", "observe", "updates", "bundle", "releases"))
                 .map(name -> name + ".sh");
         try (var files = Files.list(FOLDERS.resolve(family.name()))) {
             assertThat(known.toList())

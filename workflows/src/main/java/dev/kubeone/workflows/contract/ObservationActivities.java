@@ -42,7 +42,7 @@ public interface ObservationActivities {
     /** Returns facts from the Kubernetes API, or {@link ApiFacts#NONE} if no host is part of a cluster. */
     ApiFacts observeApi(ApiRequest request);
 
-    /** Returns the hosts that only the manifests of the cluster's earlier runs have. It contacts none of them. */
+    /** Returns the hosts that the worker knows for the cluster, and that the manifest lacks. It contacts none of them. */
     FormerHosts findFormerHosts(KubeOneCluster manifest);
 
     /** Computes the plan. Failed guards appear in it as blockers. */

@@ -7,23 +7,21 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.failure.ApplicationFailure;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Defines how a run closes. A run that failed, was refused or was cancelled closes as a failed workflow, so that
  * Temporal's lists, filters, alerts and schedules treat it as one. The final status is returned in either case.
  */
 public final class RunEnd {
-    private static final Set<RunState> FAILED = EnumSet.of(RunState.FAILED, RunState.REFUSED, RunState.CANCELLED);
+
     private static final int STATUS = 1;
 
     private RunEnd() {}
 
     /** Returns whether a run with this final state closes as a failed workflow. */
     public static boolean fails(RunState state) {
-        return FAILED.contains(state);
+        return state.failed();
     }
 
     /** Returns the workflow failure, whose details are a {@link Failure} followed by the run's status. */

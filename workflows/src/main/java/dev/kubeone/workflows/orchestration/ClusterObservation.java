@@ -208,7 +208,8 @@ final class ClusterObservation {
                 run.request().manifest(),
                 run.request().files(),
                 facts,
-                run.request().options());
+                run.request().options(),
+                run.requester());
         return HostObservations.begin(
                         "cluster: plan " + kind.verb(), activities -> Async.function(activities::plan, request))
                 .get();

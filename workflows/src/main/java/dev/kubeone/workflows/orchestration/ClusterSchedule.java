@@ -90,7 +90,7 @@ final class ClusterSchedule {
                 && !startedByFiring();
     }
 
-    private static boolean startedByFiring() {
+    static boolean startedByFiring() {
         return Workflow.getInfo()
                 .getParentWorkflowId()
                 .filter(parent -> !Names.isRollout(parent))

@@ -4,6 +4,7 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Plan;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +31,17 @@ final class Outcome {
     private static FailureKind kind(Plan plan) {
         var kinds = plan.blockers().stream().map(Blocker::kind).distinct().toList();
         return kinds.size() == 1 ? kinds.get(0) : FailureKind.REFUSED_BY_GUARD;
+    }
+
+    /** For a run that has lost the race for the lock every time. */
+    static Plan withLockRefused(Plan plan) {
+        var blocker = new Blocker(
+                "ClusterLocked",
+                "",
+                "other runs took the lock of " + plan.cluster() + " while this one was planning",
+                "run the command again",
+                FailureKind.HELD_BY_ANOTHER_RUN);
+        return plan.toBuilder().blockers(List.of(blocker)).build();
     }
 
     static Failure unforeseen(Plan plan, String problem) {

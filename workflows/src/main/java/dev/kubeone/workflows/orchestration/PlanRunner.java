@@ -9,6 +9,7 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Lane;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Stage;
+import dev.kubeone.model.record.RunLock;
 import dev.kubeone.model.run.StepState;
 import io.temporal.workflow.CancellationScope;
 import io.temporal.workflow.Promise;
@@ -76,6 +77,9 @@ final class PlanRunner {
             }
             walkStage(run.begin(n));
             run.leaveStage();
+            if (run.lockLoss().isPresent()) {
+                return;
+            }
             if (run.decisions().cancelRequested()) {
                 new CancelledDrains(run, this::startCleanup).uncordon();
                 break;
@@ -123,6 +127,7 @@ final class PlanRunner {
                 .cluster(run.request().manifest().name())
                 .runId(run.runId())
                 .fence(run.startedAtMs())
+                .lockEpoch(run.lockEpoch())
                 .step(step)
                 .target(targets.of(step))
                 .controlPlanes(targets.controlPlanes(run.steps()))
@@ -225,7 +230,7 @@ final class PlanRunner {
             if (ended.getFailure() == null) {
                 step.finish(ended.get(), RunRecord.now());
             } else if (interrupted) {
-                step.interrupt(RunRecord.now());
+                step.interrupt("the run was cancelled", RunRecord.now());
             } else if (StepFailure.deferred(ended.getFailure())
                     || (StepFailure.workerLost(ended.getFailure()) && workersLost++ < WorkerLoss.MOST)) {
                 step.retry(RunRecord.now());
@@ -238,7 +243,10 @@ final class PlanRunner {
         /** Skips the host if the step requests it or the failure budget allows it. Otherwise, parks the step. */
         private void stopped(Failure why) {
             var host = steps.get(next).host();
-            if (why.kind() == FailureKind.DONE_IN_PART) {
+            if (RunLock.isLoss(why)) {
+                current().interrupt("the run has lost the lock", RunRecord.now());
+                run.lockLost(why);
+            } else if (why.kind() == FailureKind.DONE_IN_PART) {
                 steps.stream()
                         .skip(next)
                         .takeWhile(step -> step.host().equals(host))

@@ -9,15 +9,20 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Workflow;
+import org.jspecify.annotations.Nullable;
 
 /** The sequence of a run: observe, plan, approve, execute, observe again. */
 final class RunLifecycle {
+    /** How often a run observes the cluster again because other runs took the lock first. */
+    private static final int MOST_RACES = 3;
+
     private final RunRecord run;
     private final Runnable publish;
     private final Targets targets;
     private final ClusterObservation observation;
     private final Continuation continuation;
     private final ClusterSchedule schedule;
+    private final ClusterClaim claim;
 
     RunLifecycle(RunRecord run, Runnable publish, Continuation continuation) {
         this.continuation = continuation;
@@ -27,6 +32,7 @@ final class RunLifecycle {
         targets.leaving(run.leaving());
         this.observation = new ClusterObservation(run, targets);
         this.schedule = new ClusterSchedule(run);
+        this.claim = new ClusterClaim(run, targets);
     }
 
     /** Returns with the run in a final state. */
@@ -44,7 +50,7 @@ final class RunLifecycle {
         } catch (ActivityFailure observationFailed) {
             // Failed steps are parked, so this is a failure of observation or planning.
             var why = StepFailure.read(observationFailed, run.phase().text(), "");
-            run.end(run.decisions().cancelRequested() ? RunState.CANCELLED : RunState.FAILED, why);
+            end(run.decisions().cancelRequested() ? RunState.CANCELLED : RunState.FAILED, why);
         }
         schedule.ended();
     }
@@ -69,7 +75,9 @@ final class RunLifecycle {
                 return;
             }
             var now = observe();
-            if (now.hash().equals(run.decisions().approvedHash())) {
+            if (run.lockLoss().isEmpty()
+                    && now.blockers().isEmpty()
+                    && now.hash().equals(run.decisions().approvedHash())) {
                 return;
             }
             change = PlanDifference.of(plan, now);
@@ -81,10 +89,24 @@ final class RunLifecycle {
     private void begin() {
         enter(RunState.OBSERVING, "a worker");
         run.carriedOutBy(observation.worker());
-        schedule.refusal().ifPresent(outdated -> run.end(RunState.REFUSED, outdated));
+        schedule.refusal().ifPresent(outdated -> end(RunState.REFUSED, outdated));
     }
 
+    /** Returns a plan that was observed while no other run could change the cluster, or one that changes nothing. */
     private Plan observe() {
+        for (var races = 1; ; races++) {
+            var plan = observeOnce();
+            claim.verify(plan);
+            if (run.decisions().cancelRequested() || claim.admits(plan)) {
+                return plan;
+            }
+            if (races == MOST_RACES) {
+                return Outcome.withLockRefused(plan);
+            }
+        }
+    }
+
+    private Plan observeOnce() {
         enter(
                 RunState.OBSERVING,
                 "facts from " + Count.of(run.request().manifest().hosts().size(), "host"));
@@ -97,15 +119,15 @@ final class RunLifecycle {
             return true;
         }
         if (!plan.blockers().isEmpty()) {
-            run.end(RunState.REFUSED, Outcome.refused(plan));
+            end(RunState.REFUSED, Outcome.refused(plan));
         } else if (plan.nothingToDo() && !plan.quarantined().isEmpty()) {
-            run.end(RunState.DONE_IN_PART, Outcome.left(plan, FailureKind.DONE_IN_PART, plan.quarantined()));
+            end(RunState.DONE_IN_PART, Outcome.left(plan, FailureKind.DONE_IN_PART, plan.quarantined()));
         } else if (plan.nothingToDo()) {
             endOr(RunState.NOTHING_TO_DO, plan);
         } else if (problem.isPresent()) {
-            run.end(RunState.FAILED, Outcome.unforeseen(plan, problem.get()));
+            end(RunState.FAILED, Outcome.unforeseen(plan, problem.get()));
         } else if (run.request().planOnly()) {
-            run.end(RunState.DONE, null);
+            end(RunState.DONE, null);
         }
         return run.state().over();
     }
@@ -119,6 +141,7 @@ final class RunLifecycle {
             run.startWalking();
             run.plan().quarantined().forEach(run.steps()::quarantine);
             schedule.beforeChanges();
+            claim.beforeChanges();
             observation.recordManifest(run.plan());
             runner.walk();
         }
@@ -134,6 +157,10 @@ final class RunLifecycle {
         run.enterStage("Observe again");
         enter(RunState.RUNNING, "the final observation to confirm that no changes remain");
         var left = observation.whatIsLeft();
+        claim.verify(left);
+        if (run.lockLoss().isPresent() && cancelled()) {
+            return;
+        }
         observation.recordManifest(left);
         if (left.nothingToDo() && run.steps().quarantined().isEmpty()) {
             endOr(RunState.DONE, left);
@@ -141,11 +168,11 @@ final class RunLifecycle {
             var skipped = !run.steps().inState(StepState.SKIPPED).isEmpty()
                     || !run.plan().quarantined().isEmpty();
             if (skipped) {
-                run.end(
+                end(
                         RunState.DONE_IN_PART,
                         Outcome.left(left, FailureKind.DONE_IN_PART, run.steps().quarantined()));
             } else {
-                run.end(RunState.FAILED, notConverged(left));
+                end(RunState.FAILED, notConverged(left));
             }
         }
     }
@@ -166,17 +193,27 @@ final class RunLifecycle {
         }
         schedule.succeeded(plan);
         if (plan.findings().isEmpty()) {
-            run.end(well, null);
+            end(well, null);
         } else {
-            run.end(RunState.DRIFT_FOUND, Outcome.found(plan));
+            end(RunState.DRIFT_FOUND, Outcome.found(plan));
         }
     }
 
     private boolean cancelled() {
-        if (run.decisions().cancelRequested() && !run.state().over()) {
-            run.end(RunState.CANCELLED, null);
+        if (!run.decisions().cancelRequested()) {
+            return false;
         }
-        return run.state() == RunState.CANCELLED;
+        if (!run.state().over()) {
+            end(
+                    run.lockLoss().isPresent() ? RunState.FAILED : RunState.CANCELLED,
+                    run.lockLoss().orElse(null));
+        }
+        return true;
+    }
+
+    private void end(RunState last, @Nullable Failure why) {
+        claim.finish(last);
+        run.end(last, why);
     }
 
     private void enter(RunState state, String text) {

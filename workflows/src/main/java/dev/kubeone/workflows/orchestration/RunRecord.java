@@ -12,6 +12,7 @@ import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.Stage;
+import dev.kubeone.model.record.Requester;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.RunStatusBuilder;
@@ -46,6 +47,8 @@ final class RunRecord {
     private List<HostConfig> leaving = List.of();
     private long awaitsHostsSinceMs;
     private boolean continued;
+    private long lockEpoch;
+    private @Nullable Failure lockLost;
 
     /** @param newRunId the ID to use unless the run continues from an earlier history */
     RunRecord(RunKind kind, RunRequest request, String newRunId) {
@@ -63,6 +66,7 @@ final class RunRecord {
     private void restore(CarriedRun carried) {
         worker = carried.worker();
         leaving = carried.leaving();
+        lockEpoch = carried.lockEpoch();
         awaitsHostsSinceMs = carried.awaitsHostsSinceMs();
         show(carried.plan(), carried.planChange());
         steps.restore(carried.steps(), carried.quarantined());
@@ -95,6 +99,7 @@ final class RunRecord {
                 .pausedSinceMs(decisions.pausedSinceMs())
                 .awaitsHostsSinceMs(awaitsHostsSinceMs)
                 .notified(notified)
+                .lockEpoch(lockEpoch)
                 .build();
     }
 
@@ -156,6 +161,33 @@ final class RunRecord {
     long awaitsHostsSinceMs() {
         awaitsHostsSinceMs = awaitsHostsSinceMs == 0 ? now() : awaitsHostsSinceMs;
         return awaitsHostsSinceMs;
+    }
+
+    Requester requester() {
+        return new Requester(runId, requestedBy(), request.planOnly(), ClusterSchedule.startedByFiring());
+    }
+
+    private String requestedBy() {
+        return worker.askedBy().isEmpty() ? request.requestedBy() : worker.askedBy();
+    }
+
+    /** Returns the epoch of the run's lock on the control planes, or 0 if it has none. */
+    long lockEpoch() {
+        return lockEpoch;
+    }
+
+    void locked(long epoch) {
+        lockEpoch = epoch;
+    }
+
+    /** Stops the run as a cancellation does, but without any cleanup, because the cluster is another run's. */
+    void lockLost(Failure why) {
+        lockLost = why;
+        decisions.cancel();
+    }
+
+    Optional<Failure> lockLoss() {
+        return Optional.ofNullable(lockLost);
     }
 
     /** Returns whether the worker has a notification receiver. */
@@ -256,7 +288,7 @@ final class RunRecord {
     }
 
     void end(RunState last, @Nullable Failure why) {
-        if (last == RunState.CANCELLED) {
+        if (last == RunState.CANCELLED || lockLost != null) {
             steps.cancelRest();
         }
         failure = why;
@@ -287,7 +319,7 @@ final class RunRecord {
                 .kind(kind)
                 .kubernetesVersion(request.manifest().versions().kubernetes())
                 .runId(runId)
-                .requestedBy(worker.askedBy().isEmpty() ? request.requestedBy() : worker.askedBy())
+                .requestedBy(requestedBy())
                 .state(state())
                 .startedAtMs(startedAtMs)
                 .endedAtMs(phase.endedAtMs())

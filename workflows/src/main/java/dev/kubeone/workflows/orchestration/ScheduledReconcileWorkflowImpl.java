@@ -1,9 +1,11 @@
 package dev.kubeone.workflows.orchestration;
 
+import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.MaintenanceWindow;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.contract.FailureCodec;
 import dev.kubeone.workflows.contract.OutdatedSchedule;
@@ -43,6 +45,13 @@ public final class ScheduledReconcileWorkflowImpl implements ScheduledReconcileW
         } catch (ChildWorkflowFailure e) {
             if (e.getCause() instanceof WorkflowExecutionAlreadyStarted) {
                 return "not started: " + request.run().manifest().name() + " is locked by another run";
+            }
+            var locked = RunEnd.status(e)
+                    .filter(status -> status.state() == RunState.REFUSED)
+                    .map(RunStatus::failure)
+                    .filter(failure -> failure.kind() == FailureKind.HELD_BY_ANOTHER_RUN);
+            if (locked.isPresent()) {
+                return "not started: " + locked.get().why();
             }
             // Fail like the child run, so that lists and alerts also show the failure for the firing.
             throw RunEnd.status(e).<RuntimeException>map(RunEnd::failure).orElse(e);

@@ -144,8 +144,8 @@ final class StepRecord {
     }
 
     /** Records that a cancellation interrupted the step while it was waiting. */
-    void interrupt(long nowMs) {
-        end(StepState.CANCELLED, "interrupted: the run was cancelled", nowMs);
+    void interrupt(String why, long nowMs) {
+        end(StepState.CANCELLED, "interrupted: " + why, nowMs);
     }
 
     boolean started() {

@@ -52,6 +52,13 @@ final class Targets {
         return Stream.concat(controlPlanes.stream(), members).toList();
     }
 
+    /** Returns the manifest's control planes, followed by the named hosts that leave. */
+    List<HostConfig> controlPlanesAnd(List<String> names) {
+        return Stream.concat(
+                        controlPlanes.stream(), leaving.stream().filter(host -> names.contains(host.displayName())))
+                .toList();
+    }
+
     /** Returns the workers that a failing gate may diagnose, starting with the one that was changed last. */
     List<HostConfig> suspects(List<StepRecord> done) {
         var changedAtMs = new TreeMap<String, Long>();

@@ -65,7 +65,7 @@ record UnlistedHosts(RunKind kind, RunRequest request, HostObservations hosts) {
         // Histories of older versions do not have this activity.
         return Workflow.getVersion("former-hosts", Workflow.DEFAULT_VERSION, 1) == 1
                 ? HostObservations.begin(
-                                "cluster: read the manifests of earlier runs",
+                                "cluster: find its previous hosts",
                                 activities -> Async.function(activities::findFormerHosts, request.manifest()))
                         .get()
                 : FormerHosts.NONE;

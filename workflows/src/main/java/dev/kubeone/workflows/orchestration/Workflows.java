@@ -20,6 +20,7 @@ public final class Workflows {
             ImportWorkflowImpl.class,
             InstallWorkflowImpl.class,
             KubeconfigWorkflowImpl.class,
+            LookupWorkflowImpl.class,
             MachinesWorkflowImpl.class,
             NoticeWorkflowImpl.class,
             PatchWorkflowImpl.class,

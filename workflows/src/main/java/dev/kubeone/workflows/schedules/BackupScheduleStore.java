@@ -13,6 +13,7 @@ import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.api.common.v1.WorkflowType;
 import io.temporal.api.enums.v1.ScheduleOverlapPolicy;
+import io.temporal.api.schedule.v1.ScheduleState;
 import io.temporal.api.taskqueue.v1.TaskQueue;
 import io.temporal.api.workflowservice.v1.DescribeScheduleResponse;
 import io.temporal.client.WorkflowClient;
@@ -24,6 +25,7 @@ import java.util.function.UnaryOperator;
 /** The backup schedules on the Temporal server. They are separate from the schedules that reconcile. */
 public final class BackupScheduleStore {
 
+    private static final String RESET = "paused by a reset of the cluster";
     private static final String TYPE = ScheduledBackupWorkflow.class.getSimpleName();
 
     private final ScheduleStore store;
@@ -79,6 +81,33 @@ public final class BackupScheduleStore {
                         current -> request(current)
                                 .map(request -> following(current, change.apply(request.manifest()), proofs))
                                 .orElse(current)));
+    }
+
+    /** Pauses the cluster's schedule, because other clusters may reuse its hosts. */
+    void pauseForReset(String cluster, String taskQueue) {
+        change(
+                cluster,
+                taskQueue,
+                state -> state.getPaused()
+                        ? state
+                        : state.toBuilder().setPaused(true).setNotes(RESET).build());
+    }
+
+    /** Resumes a schedule that a reset has paused, but not one that an operator has. */
+    void resumeAfterReset(String cluster, String taskQueue) {
+        change(
+                cluster,
+                taskQueue,
+                state -> state.getNotes().equals(RESET)
+                        ? state.toBuilder().setPaused(false).clearNotes().build()
+                        : state);
+    }
+
+    private void change(String cluster, String taskQueue, UnaryOperator<ScheduleState> change) {
+        store.find(cluster, taskQueue)
+                .ifPresent(found -> store.change(
+                        found,
+                        current -> current.with(schedule -> schedule.setState(change.apply(schedule.getState())))));
     }
 
     private StoredSchedule following(StoredSchedule schedule, KubeOneCluster manifest, ScheduleProofs proofs) {

@@ -24,6 +24,7 @@ import io.temporal.client.WorkflowNotFoundException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -82,6 +83,13 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
     @Override
     public void markScheduleOutdated() {
         updateBackupSchedule(this::whileHostsLeave);
+        if (Names.runKind(info().getWorkflowType())
+                .filter(RunKind::removesCluster)
+                .isPresent()) {
+            withBackupSchedule(
+                    "is not paused",
+                    (schedules, cluster) -> schedules.pauseForReset(cluster, info().getActivityTaskQueue()));
+        }
         withSchedule(schedule -> {
             var start = ownStart();
             if (Names.runKind(start.type()).filter(RunKind::removesCluster).isPresent()) {
@@ -138,24 +146,26 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
     @Override
     public boolean updateSchedule(ScheduleUpdateRequest request) {
         updateBackupSchedule(own -> signedStart().input(RunRequest.class).manifest());
+        withBackupSchedule(
+                "stays paused",
+                (schedules, cluster) -> schedules.resumeAfterReset(cluster, info().getActivityTaskQueue()));
         return withSchedule(schedule -> update(schedule, signedStart(), request.remainingDrift()))
                 .orElse(true);
     }
 
     /** A backup with the previous manifest is better than none, so the schedule continues if this fails. */
     private void updateBackupSchedule(UnaryOperator<KubeOneCluster> change) {
+        withBackupSchedule(
+                "keeps its previous manifest",
+                (schedules, cluster) -> schedules.follow(cluster, info().getActivityTaskQueue(), change, proofs));
+    }
+
+    /** @param otherwise the state of the schedule if the change fails */
+    private void withBackupSchedule(String otherwise, BiConsumer<BackupScheduleStore, String> change) {
         try {
-            new BackupScheduleStore(client)
-                    .follow(
-                            Names.clusterOfWorkflow(info().getWorkflowId()),
-                            info().getActivityTaskQueue(),
-                            change,
-                            proofs);
+            change.accept(new BackupScheduleStore(client), Names.clusterOfWorkflow(info().getWorkflowId()));
         } catch (NotProvenException | OperatorException | StatusRuntimeException failed) {
-            LOG.warn(
-                    "{}: the backup schedule keeps its previous manifest: {}",
-                    info().getWorkflowId(),
-                    failed.getMessage());
+            LOG.warn("{}: the backup schedule {}: {}", info().getWorkflowId(), otherwise, failed.getMessage());
         }
     }
 

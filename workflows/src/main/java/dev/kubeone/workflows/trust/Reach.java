@@ -10,6 +10,7 @@ import dev.kubeone.model.messages.HostKeysRequest;
 import dev.kubeone.model.messages.RehearsalRequest;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
+import dev.kubeone.model.record.LookupRequest;
 import dev.kubeone.workflows.contract.Names;
 import java.util.List;
 import java.util.Objects;
@@ -75,6 +76,9 @@ public record Reach(
         if (input instanceof BackupRequest backup) {
             var manifest = backup.manifest();
             return (manifest == null ? named(List.of()) : of(manifest, FileBundle.EMPTY, false)).and(backup.cluster());
+        }
+        if (input instanceof LookupRequest lookup) {
+            return named(List.of(lookup.cluster()));
         }
         if (input instanceof HostKeysRequest keys) {
             return new Reach(Extent.LISTED, List.of(), keys.hosts(), null, FileBundle.EMPTY);

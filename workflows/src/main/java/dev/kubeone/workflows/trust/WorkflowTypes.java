@@ -19,6 +19,7 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
 import dev.kubeone.model.pki.CertificatesRequest;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.record.LookupRequest;
 import dev.kubeone.model.support.SupportRequest;
 import dev.kubeone.workflows.contract.BackupWorkflow;
 import dev.kubeone.workflows.contract.CertificatesWorkflow;
@@ -32,6 +33,7 @@ import dev.kubeone.workflows.contract.HealthWorkflow;
 import dev.kubeone.workflows.contract.HostKeysWorkflow;
 import dev.kubeone.workflows.contract.ImportWorkflow;
 import dev.kubeone.workflows.contract.KubeconfigWorkflow;
+import dev.kubeone.workflows.contract.LookupWorkflow;
 import dev.kubeone.workflows.contract.MachinesWorkflow;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.NoticeWorkflow;
@@ -58,6 +60,15 @@ public final class WorkflowTypes {
             WorkerKeyWorkflow.class,
             Void.class,
             "worker-key",
+            always(Role.VIEW),
+            always(Duration.ofMinutes(2)),
+            always(Lock.NONE));
+
+    /** It returns what the histories of runs show too. */
+    public static final WorkflowDescriptor<LookupRequest> LOOKUP = declare(
+            LookupWorkflow.class,
+            LookupRequest.class,
+            "lookup",
             always(Role.VIEW),
             always(Duration.ofMinutes(2)),
             always(Lock.NONE));

@@ -1,0 +1,13 @@
+apiVersion: kubeone.k8c.io/v1beta2
+kind: KubeOneCluster
+name: demo
+versions:
+  kubernetes: 1.34.4
+cloudProvider:
+  none: {}
+controlPlane:
+  hosts:
+    - publicAddress: 192.0.2.11
+      sshPrivateKeyFile: id
+backupRecipients:
+  - age1ydj97npncsx472cq0729qts2xlz7lkagfnfvcatv560xrtrp33ys9wzmhq

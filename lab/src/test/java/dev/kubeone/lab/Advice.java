@@ -16,7 +16,7 @@ final class Advice {
     private static final Pattern COMMAND = Pattern.compile("kubeone-client ([a-z -]+?)(?: -m \\S+| first|[,;]|$)");
 
     /** The flag that overrides a guard is not a remedy. */
-    private static final Pattern FLAG = Pattern.compile("(?:pass|add|with) (--(?!force)[a-z-]+)");
+    private static final Pattern FLAG = Pattern.compile("(?:pass|add|with) (--accept-loss [a-z]+|--(?!force)[a-z-]+)");
 
     private Advice() {}
 
@@ -41,7 +41,11 @@ final class Advice {
             follow(List.of((other.group(1) + " -y").split(" ")), client, seen);
             follow(command, client, seen);
         } else if (flag.find()) {
-            follow(Stream.concat(command.stream(), Stream.of(flag.group(1))).toList(), client, seen);
+            follow(
+                    Stream.concat(command.stream(), Stream.of(flag.group(1).split(" ")))
+                            .toList(),
+                    client,
+                    seen);
         } else {
             throw new AssertionError("the advice names no command or flag:\n" + ended.output());
         }

@@ -5,13 +5,35 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The shipped client in local mode, with simulated hosts. The directory is its working directory and state home. */
-record LocalClient(Path directory) implements AutoCloseable {
+/**
+ * The shipped client in local mode. The directory is its working directory and state home.
+ *
+ * @param more additional environment variables
+ */
+public record LocalClient(Path directory, Map<String, String> more) implements AutoCloseable {
+    static final Map<String, String> SIMULATED =
+            Map.of("KUBEONE_HOSTS", "simulated", "KUBEONE_SIMULATION_SPEED", "100");
 
-    Program.Ended client(String... arguments) {
+    /** With simulated hosts. */
+    LocalClient(Path directory) {
+        this(directory, SIMULATED);
+    }
+
+    /** Sends SIGKILL to the server and the worker, as the end of a CI job does. */
+    public void vanish() throws IOException {
+        for (var pid : json("local", "status").findValues("pid")) {
+            ProcessHandle.of(pid.asLong()).filter(any -> pid.asLong() > 0).ifPresent(process -> {
+                process.destroyForcibly();
+                process.onExit().join();
+            });
+        }
+    }
+
+    public Program.Ended client(String... arguments) {
         return Program.run(environment(), command(arguments).toArray(String[]::new));
     }
 
@@ -21,7 +43,7 @@ record LocalClient(Path directory) implements AutoCloseable {
         return Program.run(environment(), "env", "-C", directory.toString(), home, "bash", "-c", line);
     }
 
-    Program start(String... arguments) {
+    public Program start(String... arguments) {
         return Program.start(environment(), command(arguments));
     }
 
@@ -32,15 +54,10 @@ record LocalClient(Path directory) implements AutoCloseable {
     }
 
     private Map<String, String> environment() {
-        return Map.of(
-                "XDG_STATE_HOME",
-                directory.toString(),
-                "XDG_CONFIG_HOME",
-                directory.resolve("config").toString(),
-                "KUBEONE_HOSTS",
-                "simulated",
-                "KUBEONE_SIMULATION_SPEED",
-                "100");
+        var all = new HashMap<>(more);
+        all.put("XDG_STATE_HOME", directory.toString());
+        all.put("XDG_CONFIG_HOME", directory.resolve("config").toString());
+        return all;
     }
 
     /** Runs the client with {@code -o json} and parses the output. */

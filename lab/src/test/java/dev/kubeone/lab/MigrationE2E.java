@@ -8,18 +8,19 @@ import dev.kubeone.testing.Tier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Continues with a cluster and a backup of the previous release. The cluster has kubelet settings, and its API servers need a file of the user. */
+/** Continues with a cluster, its schedules and a backup of the previous release. The cluster has kubelet settings, and its API servers need a file of the user. */
 @OnLabHosts.HighlyAvailable
 @Isolated("it measures availability")
 @Tag(Tier.RELEASE)
 class MigrationE2E {
-    private static final String PREVIOUS_RELEASE = "9264df33";
+    private static final String PREVIOUS_RELEASE = "75c26e06";
     private static final String KUBERNETES = "1.33.4";
     private static final String NEXT_KUBERNETES = "1.34.3";
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
@@ -46,8 +47,13 @@ class MigrationE2E {
                     .findValue("name")
                     .asText();
 
+            data.client("schedule", "create", "--every", "300d", "--fix", "labels,addons")
+                    .mustSucceed();
+            data.client("backup", "schedule", "create", "--every", "300d").mustSucceed();
+
             lab.upgradeProduct();
             migrate(lab, cluster);
+            fireSchedules(lab, cluster);
 
             cluster.version(NEXT_KUBERNETES);
             assertThat(cluster.repair("upgraded")).contains("upgrade to Kubernetes " + NEXT_KUBERNETES);
@@ -79,12 +85,10 @@ class MigrationE2E {
         return cluster;
     }
 
-    /** The first apply restarts only the kubelets, and resets a setting that the manifest no longer has. */
+    /** The first apply writes the record, and restarts nothing. */
     private static void migrate(LabCluster lab, ChangingCluster cluster) {
         var hosts = lab.hosts();
-        assertThat(kubelet(cluster, hosts.worker(1)).path("maxOpenFiles").asInt())
-                .isEqualTo(500_000);
-        cluster.change("kubeletConfig: {extraConfig: {maxOpenFiles: null}}");
+
         var starts = onEach(hosts, KUBELET_STARTS);
         var processes = onEach(hosts, OTHER_PROCESSES);
 
@@ -96,15 +100,42 @@ class MigrationE2E {
                     .isEmpty();
         }
 
-        assertThat(onEach(hosts, KUBELET_STARTS))
-                .isEqualTo(starts.stream()
-                        .map(count -> String.valueOf(Integer.parseInt(count) + 1))
-                        .toList());
+        assertThat(onEach(hosts, KUBELET_STARTS)).isEqualTo(starts);
+        assertThat(Set.copyOf(onEach(hosts, "cat /var/lib/kubeone/cluster-id")))
+                .singleElement()
+                .asString()
+                .hasSize(16);
         assertThat(onEach(hosts, OTHER_PROCESSES)).isEqualTo(processes);
         assertKubelets(cluster);
         lab.client("drift", "-m", cluster.manifest().toString()).mustSucceed();
         cluster.controlPlanes.forEach(
                 host -> assertThat(hosts.onHost(host, "pgrep -ax etcd")).contains("--initial-cluster-state=existing"));
+    }
+
+    /** The scheduled backup has the cluster's ID, and the key that the previous release has generated. */
+    private static void fireSchedules(LabCluster lab, ChangingCluster cluster) {
+        var name = cluster.name();
+        lab.client("schedule", "trigger", name).mustSucceed();
+        lab.client("backup", "schedule", "trigger", name).mustSucceed();
+        SimulatedSite.patiently("both firings").untilAsserted(() -> {
+            assertThat(lab.client("schedule", "describe", name, "-o", "json")
+                            .json()
+                            .at("/lastFiring/outcome")
+                            .asText())
+                    .isEqualTo("NOTHING_TO_DO");
+            assertThat(lab.client("backup", "schedule", "describe", name, "-o", "json")
+                            .json()
+                            .path("lastOutcome")
+                            .asText())
+                    .isEqualTo("DONE");
+        });
+        var backups = lab.client("backup", "list", name, "-o", "json").json().path("backups");
+        var record = Yaml.read(lab.hosts().onHost(lab.hosts().controlPlane(1), "cat /var/lib/kubeone/cluster.json"));
+        assertThat(backups.at("/0/clusterId")).isEqualTo(record.required("id"));
+        assertThat(backups.at("/0/recipients"))
+                .isNotEmpty()
+                .isEqualTo(backups.at("/1/recipients"))
+                .isEqualTo(record.path("recipients"));
     }
 
     private static List<String> onEach(LabHosts hosts, String line) {
@@ -118,7 +149,7 @@ class MigrationE2E {
             var kubelet = kubelet(cluster, node);
             assertThat(Stream.of("/maxPods", "/kubeReserved/cpu", "/serializeImagePulls", "/maxOpenFiles")
                             .map(field -> kubelet.at(field).asText()))
-                    .containsExactly("120", "50m", "false", "1000000");
+                    .containsExactly("120", "50m", "false", "500000");
         });
     }
 

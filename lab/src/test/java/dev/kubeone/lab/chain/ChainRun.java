@@ -23,6 +23,7 @@ final class ChainRun implements AutoCloseable {
     private final Invariants invariants;
     private final Availability availability;
     private final Set<String> identities = new HashSet<>();
+    private final Set<String> ids = new HashSet<>();
 
     ChainRun(String chain, LabCluster lab) {
         this.chain = chain;
@@ -85,6 +86,8 @@ final class ChainRun implements AutoCloseable {
         availability.assertKept();
         identities.add(cluster.kubectl("get namespace kube-system -o jsonpath={.metadata.uid}"));
         assertThat(identities).as("a chain installs one cluster").hasSize(1);
+        cluster.all().forEach(host -> ids.add(lab.hosts().onHost(host, "cat /var/lib/kubeone/cluster-id")));
+        assertThat(ids).as("the IDs that the cluster's hosts have had").hasSize(1);
     }
 
     /** {@code .ci/run} adds the text to the chain's result. */

@@ -19,7 +19,8 @@ class EverydayChainE2E extends Chain {
                 new SlowDownApiServer(),
                 new RestartKubeletWithoutEtcd(),
                 new CutPowerOfVirtualIp(),
-                new PatchHosts());
+                new PatchHosts(),
+                new ShareWithColleague());
     }
 
     @Override

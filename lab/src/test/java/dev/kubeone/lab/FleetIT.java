@@ -167,7 +167,7 @@ class FleetIT {
                 .mustSucceed();
 
         assertEnds(fleet.as("dana", "apply", "-y", "-m", "prod.yaml"), REFUSED, "may not act on prod");
-        assertEnds(fleet.client("kubeconfig", "prod"), FailureKind.USAGE.exitCode(), "no worker has accepted that run");
+        assertEnds(fleet.client("kubeconfig", "prod"), 0, "server: https://192.0.2.2:6443");
         fleet.client("apply", "-y", "-m", "prod.yaml").mustSucceed();
         assertEnds(fleet.as("dana", "kubeconfig", "prod"), REFUSED, "may not act on prod");
         assertEnds(fleet.as("dana", "backup", "list", "--cluster", "prod"), REFUSED, "may not act on prod");

@@ -76,7 +76,7 @@ class ReplaceHostsIT {
                 "apply --remove-hosts");
 
         assertReachable();
-        assertEnds(site.client("drift", CLUSTER), REFUSED, "still runs on cp-11");
+        assertEnds(site.client("drift", CLUSTER), 0, "Nothing to do");
         site.fire();
         assertThat(firing()).isEqualTo("NOTHING_TO_DO");
     }

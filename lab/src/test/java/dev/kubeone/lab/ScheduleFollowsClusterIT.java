@@ -4,6 +4,7 @@ import static dev.kubeone.lab.SimulatedSite.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.DriftKind;
+import dev.kubeone.model.plan.Loss;
 import dev.kubeone.testing.NeedsLab;
 import dev.kubeone.testing.Tier;
 import io.temporal.api.common.v1.Header;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -93,7 +95,7 @@ class ScheduleFollowsClusterIT {
         var earlier = site.schedule().request().orElseThrow().run();
         site.addAddon("fourth");
         site.client("apply", "-y").mustSucceed();
-        site.startUnapproved("bob", earlier);
+        site.startUnapproved("bob", earlier.with(earlier.options().and(new Loss.Accepted(Set.of(Loss.changes)))));
         site.client("approve", CLUSTER, "-y").mustSucceed();
         site.awaitRun();
 

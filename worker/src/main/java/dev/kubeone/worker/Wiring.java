@@ -63,6 +63,7 @@ import io.temporal.worker.WorkerDeploymentOptions;
 import io.temporal.worker.WorkerFactory;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -180,7 +181,13 @@ final class Wiring implements AutoCloseable {
                 new RecordActivitiesImpl(
                         locks,
                         clusters,
-                        new RecordWriter(services.hosts(), clusters, backups, secrets, Clock.systemUTC()),
+                        new RecordWriter(
+                                services.hosts(),
+                                clusters,
+                                backups,
+                                cluster -> backups.setRecipients(cluster, List.of()),
+                                secrets,
+                                Clock.systemUTC()),
                         presence.machine()),
                 new SupportActivitiesImpl(clusters::hostsOf, logs, secrets),
                 runExclusion,

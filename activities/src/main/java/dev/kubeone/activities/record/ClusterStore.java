@@ -5,7 +5,7 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunRequest;
-import dev.kubeone.model.record.KnownCluster;
+import dev.kubeone.model.tracking.KnownCluster;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.sealing.age.AgeInput;
 import dev.kubeone.sealing.age.AgeOutput;

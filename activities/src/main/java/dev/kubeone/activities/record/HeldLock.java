@@ -2,10 +2,10 @@ package dev.kubeone.activities.record;
 
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.manifest.HostConfig;
-import dev.kubeone.model.record.LockClaim;
 import dev.kubeone.model.record.RunLock;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
+import dev.kubeone.model.tracking.LockClaim;
 import dev.kubeone.steps.record.LockFiles;
 import dev.kubeone.workflows.contract.FailureCodec;
 import java.time.Clock;

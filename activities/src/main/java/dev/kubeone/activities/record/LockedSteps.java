@@ -2,7 +2,7 @@ package dev.kubeone.activities.record;
 
 import dev.kubeone.model.messages.StepInput;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.model.record.LockClaim;
+import dev.kubeone.model.tracking.LockClaim;
 import dev.kubeone.workflows.contract.Names;
 import io.temporal.activity.ActivityExecutionContext;
 import io.temporal.common.converter.EncodedValues;

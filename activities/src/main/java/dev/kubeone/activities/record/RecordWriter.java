@@ -1,6 +1,5 @@
 package dev.kubeone.activities.record;
 
-import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.failure.OperatorException;
@@ -8,25 +7,36 @@ import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.record.ClusterRecord;
-import dev.kubeone.model.record.KnownCluster;
 import dev.kubeone.model.record.RecordPlan;
-import dev.kubeone.model.record.RecordRequest;
+import dev.kubeone.model.tracking.KnownCluster;
+import dev.kubeone.model.tracking.RecordRequest;
 import dev.kubeone.steps.plan.ManifestDigest;
 import dev.kubeone.steps.record.HostRecords;
 import dev.kubeone.steps.record.MarkFiles;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.snapshots.BackupStore;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes a run into its cluster's record, before its first step and after its success, and updates the worker's copy. */
+/**
+ * Writes a run into its cluster's record, before its first step and after its success, and updates the worker's copy.
+ *
+ * @param clearRecipients removes a cluster's recipients from the store, once its record has them
+ */
 public record RecordWriter(
-        Hosts hosts, KnownClusters clusters, EncryptedBackups backups, Secrets secrets, Clock clock) {
+        Hosts hosts,
+        KnownClusters clusters,
+        BackupStore backups,
+        Consumer<String> clearRecipients,
+        Secrets secrets,
+        Clock clock) {
     private static final Logger LOG = LoggerFactory.getLogger(RecordWriter.class);
     private static final int ID_DIGITS = 16;
 
@@ -69,7 +79,7 @@ public record RecordWriter(
                 copyOrNew(known, id, plan),
                 current -> changed(current.withMoreRecipients(unrecorded), request, manifest));
         if (!unrecorded.isEmpty()) {
-            toStore(() -> backups.setRecipients(name, List.of()));
+            toStore(() -> clearRecipients.accept(name));
         }
         files.mark(named(manifest.hosts(), plan.unmarked()), id)
                 .forEach(failure ->

@@ -2,9 +2,9 @@ package dev.kubeone.activities.record;
 
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.model.record.LockClaim;
 import dev.kubeone.model.record.RecordPlan;
 import dev.kubeone.model.record.RunLock;
+import dev.kubeone.model.tracking.LockClaim;
 import dev.kubeone.steps.record.LockFiles;
 import dev.kubeone.steps.record.MarkFiles;
 import java.time.Clock;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.record.ClusterRecord;
-import dev.kubeone.model.record.KnownCluster;
+import dev.kubeone.model.tracking.KnownCluster;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.workflows.stores.DirectoryStore;
 import java.io.IOException;

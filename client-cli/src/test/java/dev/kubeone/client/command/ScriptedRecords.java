@@ -1,11 +1,11 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.model.messages.RunRequest;
-import dev.kubeone.model.record.KnownCluster;
-import dev.kubeone.model.record.LockClaim;
-import dev.kubeone.model.record.LookupAnswer;
-import dev.kubeone.model.record.LookupRequest;
-import dev.kubeone.model.record.RecordRequest;
+import dev.kubeone.model.tracking.KnownCluster;
+import dev.kubeone.model.tracking.LockClaim;
+import dev.kubeone.model.tracking.LookupAnswer;
+import dev.kubeone.model.tracking.LookupRequest;
+import dev.kubeone.model.tracking.RecordRequest;
 import dev.kubeone.workflows.contract.RecordActivities;
 
 /** Resolves a cluster's name to the last request that the scripted cluster has planned. Scripted plans take no lock. */

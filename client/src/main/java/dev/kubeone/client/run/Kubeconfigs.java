@@ -7,8 +7,8 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
 import dev.kubeone.model.messages.RunRequest;
-import dev.kubeone.model.record.LookupAnswer;
-import dev.kubeone.model.record.LookupRequest;
+import dev.kubeone.model.tracking.LookupAnswer;
+import dev.kubeone.model.tracking.LookupRequest;
 import dev.kubeone.sealing.RecipientKey;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 

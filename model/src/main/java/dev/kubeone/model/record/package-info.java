@@ -1,4 +1,4 @@
-/** What a cluster records about itself, its lock, and what a worker knows about it. */
+/** What a cluster records about itself, and its lock. */
 @NullMarked
 package dev.kubeone.model.record;
 

@@ -110,7 +110,7 @@ public final class Planner {
         return Operations.of(kind).completion(view).isRecorded(kind, view);
     }
 
-    /** Other blockers would only distract from another run, another cluster, a cluster on other hosts, or from a missing adoption or upgrade. */
+    /** Other blockers would only distract from another run or cluster, or from a missing adoption or upgrade. */
     static List<Guard> guards(Operation operation, ClusterView view) {
         var locked = new ClusterLocked();
         if (!operation.onlyReports(view) && !locked.blockers(view).isEmpty()) {
@@ -134,7 +134,7 @@ public final class Planner {
         }
         var common = operation.onlyReports(view)
                 ? Stream.<Guard>of()
-                : Stream.of(elsewhere, StorageCheck.STORAGE.directory());
+                : Stream.of(locked, elsewhere, sameCluster, StorageCheck.STORAGE.directory());
         return Stream.concat(common, operation.guards(view).stream()).toList();
     }
 

@@ -54,12 +54,8 @@ public record ObservedRecord(ClusterView view) {
         return LockState.of(own(view.facts().hosts().stream()));
     }
 
-    /** Returns the ID of the host's cluster if that has this cluster's name but another ID. */
-    public Optional<String> otherId(HostFacts host) {
-        return otherId(host, id());
-    }
-
-    Optional<String> otherId(HostFacts host, String id) {
+    /** Returns the ID of the host's cluster if that has this cluster's name but not its {@link #id}. */
+    public Optional<String> otherId(HostFacts host, String id) {
         return ids(Stream.of(host)).stream().filter(other -> !other.equals(id)).findFirst();
     }
 

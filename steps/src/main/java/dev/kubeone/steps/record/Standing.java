@@ -1,8 +1,8 @@
 package dev.kubeone.steps.record;
 
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.model.record.KnownCluster;
 import dev.kubeone.model.record.Requester;
+import dev.kubeone.model.tracking.KnownCluster;
 import dev.kubeone.steps.plan.ClusterView;
 import java.util.Optional;
 

@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 
 /** Keeps a manifest from undoing the one that was applied after it. */
 public record SupersededManifest(ClusterView view, Standing standing, ClusterRecord record) {
-    private static final String GUARD = "SupersededManifest";
+    /** Unlike a {@code Guard}, it depends on the steps of the plan. */
+    public static final String GUARD = "SupersededManifest";
+
     private static final int NAMED = 3;
 
     /** Returns empty unless the cluster has a record of an applied manifest. */

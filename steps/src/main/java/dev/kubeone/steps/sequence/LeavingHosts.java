@@ -18,10 +18,12 @@ public final class LeavingHosts {
 
     private final ClusterView view;
     private final Optional<Problem> missingWorker;
+    private final String clusterId;
 
     public LeavingHosts(ClusterView view) {
         this.view = view;
         this.missingWorker = missingWorker(view);
+        this.clusterId = view.removesHosts() ? new ObservedRecord(view).id() : "";
     }
 
     /** Returns the number of etcd members, including those on control plane nodes that are not in the manifest. */
@@ -101,7 +103,7 @@ public final class LeavingHosts {
         }
         if (facts.cluster().any()
                 && (!facts.cluster().owner().equals(view.manifest().name())
-                        || new ObservedRecord(view).otherId(facts).isPresent())) {
+                        || new ObservedRecord(view).otherId(facts, clusterId).isPresent())) {
             return Problem.of(
                     " and is kept because the host at " + host.config().publicAddress()
                             + " is not marked as part of this cluster",

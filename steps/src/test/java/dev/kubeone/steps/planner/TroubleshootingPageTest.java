@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.record.SupersededManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,8 @@ class TroubleshootingPageTest {
                 .map(Guard::name)
                 .distinct();
 
-        assertThat(entries).containsExactlyInAnyOrderElementsOf(guards.toList());
+        assertThat(entries)
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(guards, Stream.of(SupersededManifest.GUARD))
+                        .toList());
     }
 }

@@ -1,7 +1,7 @@
 package dev.kubeone.workflows.contract;
 
-import dev.kubeone.model.record.LookupAnswer;
-import dev.kubeone.model.record.LookupRequest;
+import dev.kubeone.model.tracking.LookupAnswer;
+import dev.kubeone.model.tracking.LookupRequest;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 

@@ -1,9 +1,9 @@
 package dev.kubeone.workflows.contract;
 
-import dev.kubeone.model.record.LockClaim;
-import dev.kubeone.model.record.LookupAnswer;
-import dev.kubeone.model.record.LookupRequest;
-import dev.kubeone.model.record.RecordRequest;
+import dev.kubeone.model.tracking.LockClaim;
+import dev.kubeone.model.tracking.LookupAnswer;
+import dev.kubeone.model.tracking.LookupRequest;
+import dev.kubeone.model.tracking.RecordRequest;
 import io.temporal.activity.ActivityInterface;
 
 /** The activities that lock a cluster on its control planes, write its record, and look up what the worker knows about it. */

@@ -19,11 +19,6 @@ public final class RunEnd {
 
     private RunEnd() {}
 
-    /** Returns whether a run with this final state closes as a failed workflow. */
-    public static boolean fails(RunState state) {
-        return state.failed();
-    }
-
     /** Returns the workflow failure, whose details are a {@link Failure} followed by the run's status. */
     public static ApplicationFailure failure(RunStatus status) {
         var failure = status.failure() == null ? cancelled(status) : status.failure();

@@ -2,10 +2,10 @@ package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.messages.RunScope;
 import dev.kubeone.model.plan.Plan;
-import dev.kubeone.model.record.LockClaim;
 import dev.kubeone.model.record.RecordPlan;
-import dev.kubeone.model.record.RecordRequest;
 import dev.kubeone.model.run.RunState;
+import dev.kubeone.model.tracking.LockClaim;
+import dev.kubeone.model.tracking.RecordRequest;
 import dev.kubeone.workflows.contract.RecordActivities;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Async;

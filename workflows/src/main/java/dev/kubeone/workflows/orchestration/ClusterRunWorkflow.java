@@ -62,7 +62,7 @@ abstract class ClusterRunWorkflow implements ClusterRun {
 
     // Histories of older versions close as completed regardless of the outcome.
     private static RunStatus closed(RunStatus status) {
-        if (RunEnd.fails(status.state())
+        if (status.state().failed()
                 && Workflow.getVersion("runs-close-as-what-they-are", Workflow.DEFAULT_VERSION, 1) == 1) {
             throw RunEnd.failure(status);
         }

@@ -1,7 +1,7 @@
 package dev.kubeone.workflows.orchestration;
 
-import dev.kubeone.model.record.LookupAnswer;
-import dev.kubeone.model.record.LookupRequest;
+import dev.kubeone.model.tracking.LookupAnswer;
+import dev.kubeone.model.tracking.LookupRequest;
 import dev.kubeone.workflows.contract.LookupWorkflow;
 import dev.kubeone.workflows.contract.RecordActivities;
 import io.temporal.workflow.Async;

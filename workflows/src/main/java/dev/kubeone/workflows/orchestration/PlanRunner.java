@@ -126,7 +126,8 @@ final class PlanRunner {
         var input = StepInputBuilder.builder()
                 .cluster(run.request().manifest().name())
                 .runId(run.runId())
-                .fence(run.startedAtMs())
+                // The epoch is ordered across machines, whose clocks and start times are not.
+                .fence(Math.max(run.startedAtMs(), run.lockEpoch()))
                 .lockEpoch(run.lockEpoch())
                 .step(step)
                 .target(targets.of(step))

@@ -10,7 +10,7 @@ import dev.kubeone.model.messages.HostKeysRequest;
 import dev.kubeone.model.messages.RehearsalRequest;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.ScheduledRequest;
-import dev.kubeone.model.record.LookupRequest;
+import dev.kubeone.model.tracking.LookupRequest;
 import dev.kubeone.workflows.contract.Names;
 import java.util.List;
 import java.util.Objects;

@@ -661,7 +661,7 @@ class ClusterRunTest {
             var status = closed();
             assertThat(untyped().describe().getStatus())
                     .isEqualTo(
-                            RunEnd.fails(status.state())
+                            status.state().failed()
                                     ? WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_FAILED
                                     : WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_COMPLETED);
             return status;

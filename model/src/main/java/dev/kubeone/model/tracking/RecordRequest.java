@@ -1,5 +1,7 @@
-package dev.kubeone.model.record;
+package dev.kubeone.model.tracking;
 
+import dev.kubeone.model.record.RecordPlan;
+import dev.kubeone.model.record.Requester;
 import dev.kubeone.model.run.RunState;
 import org.jspecify.annotations.Nullable;
 

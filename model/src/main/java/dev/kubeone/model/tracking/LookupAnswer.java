@@ -1,4 +1,4 @@
-package dev.kubeone.model.record;
+package dev.kubeone.model.tracking;
 
 import dev.kubeone.model.messages.RunRequest;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package dev.kubeone.model.record;
+package dev.kubeone.model.tracking;
 
 /** Requests what a worker knows about the cluster of a name. */
 public record LookupRequest(String cluster, Extent extent) {

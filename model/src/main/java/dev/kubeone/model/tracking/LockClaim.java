@@ -1,4 +1,4 @@
-package dev.kubeone.model.record;
+package dev.kubeone.model.tracking;
 
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.plan.RunKind;

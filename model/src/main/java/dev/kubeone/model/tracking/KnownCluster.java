@@ -1,9 +1,10 @@
-package dev.kubeone.model.record;
+package dev.kubeone.model.tracking;
 
 import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.record.ClusterRecord;
 import dev.kubeone.model.run.RunState;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.HashSet;
@@ -73,10 +74,14 @@ public record KnownCluster(
 
     /** After a run has begun to change hosts. Its SSH settings may be wrong. */
     public KnownCluster attempted(KubeOneCluster with) {
+        var own = with.controlPlane().hosts();
         return toBuilder()
                 .hosts(distinct(Stream.concat(hosts.stream(), with.hosts().stream())))
-                .controlPlanes(Stream.concat(Stream.of(with.controlPlane().hosts()), controlPlanes.stream())
-                        .toList())
+                .controlPlanes(
+                        controlPlanes.contains(own)
+                                ? controlPlanes
+                                : Stream.concat(Stream.of(own), controlPlanes.stream())
+                                        .toList())
                 .reset(false)
                 .build();
     }
@@ -91,17 +96,16 @@ public record KnownCluster(
                 .build();
     }
 
-    /** A reset removes the cluster only if one of its control planes is a host of the last successful run. */
+    /** A reset of some hosts does not remove the cluster. The last list has the control planes of the last successful run. */
     private KnownCluster resetBy(KubeOneCluster with) {
-        var removed = located.isEmpty()
-                ? controlPlanes.stream().flatMap(List::stream).anyMatch(with::hasMachine)
-                : with.controlPlane().hosts().stream().anyMatch(host -> located.contains(host.machine()));
+        var left = controlPlanes.stream()
+                .map(hostsOfRun -> missing(with, hostsOfRun.stream()))
+                .toList();
+        var removed = left.isEmpty() || left.get(left.size() - 1).isEmpty();
         return toBuilder()
-                .controlPlanes(controlPlanes.stream()
-                        .map(hostsOfRun -> missing(with, hostsOfRun.stream()))
-                        .toList())
+                .controlPlanes(left)
                 .located(removed ? List.of() : located)
-                .reset(reset || removed || controlPlanes.isEmpty())
+                .reset(reset || removed)
                 .build();
     }
 

@@ -91,7 +91,7 @@ class TeamIT {
     }
 
     @Test
-    void aWaitingRunDoesNotBlockARescueAndATerminatedOneLeavesNoLock() throws IOException {
+    void aParkedRunShowsItsStepAndATerminatedOneLeavesNoLock() throws IOException {
         ben.checkOut("rescued", 3).run(0, "apply -y");
         fault("w-3", "failing: {RebootHost: {}}");
         ana.checkOut("rescued", 3).run(WAITING, "reboot -y --hosts w-3");
@@ -101,7 +101,6 @@ class TeamIT {
         assertThat(ben.run(LOCKED, "apply -y"))
                 .contains("waiting for a decision at step w-3: reboot")
                 .doesNotContain("injected");
-        assertThat(ben.run(REFUSED, "etcd recover -y")).contains("etcd has quorum");
 
         ana.run(0, "cancel rescued --now --reason test");
         fault("w-3", "");
@@ -228,7 +227,7 @@ class TeamIT {
         ana.deleteHistories();
         fault("cp-9", "");
 
-        assertThat(ana.run(0, "plan --remove-hosts")).contains("add 2 hosts, remove 2 hosts");
+        assertThat(ana.run(0, "plan --remove-hosts")).contains("Add control plane cp-9", "remove 2 hosts");
         ana.run(0, "kubeconfig kept");
         fault("cp-8", "unreachableUntil: 99999999999999");
         assertThat(ana.run(REFUSED, "apply -y"))

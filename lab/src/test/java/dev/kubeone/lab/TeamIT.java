@@ -104,7 +104,7 @@ class TeamIT {
 
         ana.run(0, "cancel rescued --now --reason test");
         fault("w-3", "");
-        assertThat(ana.run(0, "apply -y")).doesNotContain("takes over");
+        assertThat(ana.run(0, "reboot -y --hosts w-3")).doesNotContain("takes over");
     }
 
     @Test
@@ -230,11 +230,12 @@ class TeamIT {
         assertThat(ana.run(0, "plan --remove-hosts")).contains("Add control plane cp-9", "remove 2 hosts");
         ana.run(0, "kubeconfig kept");
         fault("cp-8", "unreachableUntil: 99999999999999");
-        assertThat(ana.run(REFUSED, "apply -y"))
+        assertThat(ana.run(REFUSED, "apply -y")).contains("w-9: the host is a node of an earlier cluster named kept");
+        assertThat(ana.checkOut("kept", 14).run(REFUSED, "apply -y"))
                 .contains("has not been reset", "restore", "--remove-hosts", "start-reset", "--accept-loss cluster");
         fault("cp-8", "");
 
-        ana.run(0, "apply -y --remove-hosts");
+        ana.checkOut("kept", 9).run(0, "apply -y --remove-hosts");
         assertThat(ben.checkOut("kept", 9).clusterId()).isNotEmpty().isEqualTo(id);
     }
 

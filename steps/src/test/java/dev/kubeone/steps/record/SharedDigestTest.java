@@ -18,7 +18,7 @@ class SharedDigestTest {
             name: prod
             versions: {kubernetes: 1.35.4}
             cloudProvider: {none: {}}
-            addons: {path: /home/ana/addons, globalParams: {region: north}}
+            addons: {path: /checkout/addons, globalParams: {region: north}}
             controlPlane:
               hosts: [{publicAddress: 192.0.2.11, sshUsername: ana, sshPrivateKeyFile: /keys/ana}]
             files: [{path: /etc/token, secret: 'env:TOKEN'}]
@@ -26,7 +26,7 @@ class SharedDigestTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            /home/ana/addons | /builds/17/addons
+            /checkout/addons | /builds/17/addons
             /keys/ana        | /keys/ci
             sshUsername: ana | sshUsername: ci, bastion: 192.0.2.1, sudoPassword: 'env:SUDO'
             env:TOKEN        | sealed:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA

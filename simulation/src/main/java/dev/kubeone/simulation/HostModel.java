@@ -9,6 +9,7 @@ import dev.kubeone.steps.os.HostFiles;
 import dev.kubeone.steps.pki.TrustedCertificates;
 import dev.kubeone.steps.runtime.ContainerdConfig;
 import dev.kubeone.steps.runtime.InstallContainerd;
+import dev.kubeone.steps.upkeep.UpkeepFiles;
 import dev.kubeone.steps.watchdog.ConfigureWatchdog;
 import java.util.List;
 import java.util.Map;
@@ -162,6 +163,16 @@ final class HostModel {
     void configureWatchdog(LedgerEntry entry) {
         file(ConfigureWatchdog.SCRIPT, entry.variable("WATCHDOG_SCRIPT"));
         file(ConfigureWatchdog.UNIT, entry.variable("WATCHDOG_SERVICE"));
+    }
+
+    void configureUpkeep(LedgerEntry entry) {
+        new UpkeepFiles(
+                        entry.variable("SNAPSHOT_SCRIPT"),
+                        entry.variable("RENEWAL_SCRIPT"),
+                        entry.variable("UPKEEP_SERVICE"),
+                        entry.variable("UPKEEP_TIMER"))
+                .byPath()
+                .forEach(this::file);
     }
 
     void writeFiles(LedgerEntry entry) {

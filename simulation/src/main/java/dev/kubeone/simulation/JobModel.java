@@ -327,6 +327,13 @@ record JobModel(
                         environment -> List.of("kubeone: changed api-watchdog"),
                         HostModel::configureWatchdog));
         BY_NAME.put(
+                "ConfigureUpkeep",
+                new JobModel(
+                        Duration.ofSeconds(1),
+                        JobPreconditions::noObstacle,
+                        environment -> List.of("kubeone: changed control-plane-upkeep.timer"),
+                        HostModel::configureUpkeep));
+        BY_NAME.put(
                 "WriteFiles",
                 new JobModel(
                         Duration.ofSeconds(1),

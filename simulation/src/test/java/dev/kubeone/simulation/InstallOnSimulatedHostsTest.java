@@ -62,6 +62,7 @@ class InstallOnSimulatedHostsTest {
                         "CheckReadiness",
                         "ConfigureKubelet",
                         "ConfigureRepositories",
+                        "ConfigureUpkeep",
                         "ConfigureWatchdog",
                         "InstallContainerd",
                         "InstallKubernetes",

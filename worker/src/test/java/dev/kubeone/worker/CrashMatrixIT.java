@@ -56,6 +56,7 @@ class CrashMatrixIT {
             "KubeadmInit",
             "JoinControlPlane",
             "JoinWorker",
+            "ConfigureUpkeep",
             "ConfigureWatchdog",
             "RecordFiles",
             "CheckPodNetwork");

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 class SimulatedClusterIT {
     /**
      * The number of host jobs in an install of three control plane nodes and a worker: six preparation jobs per host,
-     * three watchdogs, four to initialize or join, four to record files and four checks.
+     * three watchdogs, three timers, four to initialize or join, four to record files and four checks.
      */
-    static final int JOBS = 4 * 6 + 3 + 4 + 4 + 4;
+    static final int JOBS = 4 * 6 + 3 + 3 + 4 + 4 + 4;
 
     @Test
     void aClusterIsInstalledUpgradedAcrossAWorkerRestartAndReconciled(@TempDir Path folder)

@@ -16,9 +16,9 @@ final class UpgradeSteps {
 
     /**
      * Jobs of a six-host install. Each host has six to prepare it, and one each to join, record files and check. The three
-     * control planes also get the API watchdog.
+     * control planes also get the API watchdog and the upkeep timer.
      */
-    static final int INSTALLED = 6 * 6 + 6 + 6 + 6 + 3;
+    static final int INSTALLED = 6 * 6 + 6 + 6 + 6 + 2 * 3;
 
     /** Jobs of the upgrade. Each host has three downloads, and one job each for kubeadm, the kubelet and the record. */
     static final int UPGRADED = 6 * 6;

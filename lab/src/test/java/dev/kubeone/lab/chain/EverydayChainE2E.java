@@ -15,6 +15,7 @@ class EverydayChainE2E extends Chain {
         return List.of(
                 new InstallReadmeManifest(),
                 new ConnectPods(),
+                new RenewWithoutWorker(),
                 new HangEtcdMember(),
                 new SlowDownApiServer(),
                 new RestartKubeletWithoutEtcd(),

@@ -4,7 +4,7 @@ import dev.kubeone.lab.LabHosts;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Replaces all certificates but the CAs with expired ones. */
+/** Replaces all certificates but the CAs with expired or expiring ones. */
 final class ExpiredCertificates {
     /**
      * Reissues certificates with past dates. The hosts do not have faketime, and this works with every OpenSSL version.
@@ -20,7 +20,7 @@ final class ExpiredCertificates {
             past() { # certificate, key, authority
               openssl x509 -x509toreq -copy_extensions copyall -in "$1" -signkey "$2" -out request 2>/dev/null
               openssl ca -batch -notext -preserveDN -config ca.cnf -cert "$pki/$3.crt" -keyfile "$pki/$3.key" -in request \\
-                -startdate 20250101000000Z -enddate 20260101000000Z -out past.crt 2>/dev/null
+                -startdate 20250101000000Z -enddate "${until:-20260101000000Z}" -out past.crt 2>/dev/null
               cat past.crt >"$1"
             }
             kubelet_of() { # node
@@ -50,6 +50,11 @@ final class ExpiredCertificates {
     private static final String KUBELET = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 
     private ExpiredCertificates() {}
+
+    /** Leaves the control plane's certificates valid for some more days, and restarts nothing. */
+    static void plantExpiring(LabHosts hosts, String controlPlane, int days) {
+        hosts.onHost(controlPlane, "until=$(date -u -d '" + days + " days' +%Y%m%d%H%M%SZ)\n" + CONTROL_PLANE);
+    }
 
     /** kubeadm reads its configuration from the API, so the kubelets are first. */
     static void plant(LabHosts hosts, List<String> controlPlanes, List<String> workers) {

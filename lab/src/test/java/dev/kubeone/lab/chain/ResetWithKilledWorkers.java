@@ -21,7 +21,8 @@ final class ResetWithKilledWorkers extends Scenario {
                             hosts.onHost(
                                     host,
                                     "ip -o address; ps -e; ls /etc/systemd/system /etc/apt/sources.list.d; ls /var/lib | sed -n /kubeone/p"))
-                    .doesNotContain(cluster.address(9), "haproxy", "keepalived", "api-watchdog", "kubeone-bundle");
+                    .doesNotContain(
+                            cluster.address(9), "haproxy", "keepalived", "api-watchdog", "upkeep", "kubeone-bundle");
         }
         assertThat(succeed("start-reset", "-y")).contains("othing to do");
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The health of a cluster. Versions have no leading v, and are "" if unknown.
  *
  * @param unreachable why hosts of the manifest could not be checked
- * @param controlPlane the API server, controller manager and scheduler of each control plane host
+ * @param controlPlane the API server, controller manager, scheduler and upkeep timer of each control plane host
  * @param components the Deployments and DaemonSets in the system namespaces; empty if the API is unavailable
  * @param backups does not affect {@link #health}; null from a worker of an earlier release
  * @param rebootRequired the hosts whose updates take effect only after a reboot; does not affect {@link #health}

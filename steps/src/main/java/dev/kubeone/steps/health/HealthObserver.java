@@ -34,11 +34,13 @@ import java.util.stream.Stream;
 
 /** Checks a cluster over SSH and its API. It writes nothing, and relies on no record of an earlier run. */
 public final class HealthObserver {
-    static final Script SCRIPT = UpdatesCheck.withRebootReasons(
-            MemberReport.printedBy(Script.file("health/host-health.sh").with(PrintedCertificate.FUNCTIONS)));
+    static final Script SCRIPT =
+            UpdatesCheck.withRebootReasons(MemberReport.printedBy(Script.file("health/host-health.sh")
+                    .with(PrintedCertificate.FUNCTIONS)
+                    .with("upkeep/timer.sh")));
 
     /** More than the sum of the limits of the script's probes. */
-    private static final Duration LIMIT = Duration.ofSeconds(40);
+    private static final Duration LIMIT = Duration.ofSeconds(50);
 
     private static final int MOST_AT_ONCE = 50;
 
@@ -147,7 +149,9 @@ public final class HealthObserver {
     }
 
     private static Stream<StaticPod> staticPods(HostReport host) {
-        return ComponentFacts.OF_KUBERNETES.stream()
+        return Stream.concat(
+                        ComponentFacts.OF_KUBERNETES.stream(),
+                        Stream.of("upkeep").filter(host::checked))
                 .map(name -> new StaticPod(host.name(), name, host.version(name), host.condition(name)));
     }
 

@@ -88,6 +88,10 @@ record HostReport(
         return address.equals(host.privateAddress()) || address.equals(host.publicAddress());
     }
 
+    boolean checked(String component) {
+        return values.containsKey("health." + component);
+    }
+
     Condition condition(String component) {
         if (!reachable()) {
             return UNREACHABLE;

@@ -72,6 +72,8 @@ at_once() { printf '%s\n' "$("$@")"; }
 at_once probe kube-apiserver 6443 /readyz &
 at_once probe kube-controller-manager 10257 /healthz &
 at_once probe kube-scheduler 10259 /healthz &
+# A cluster that has not been adopted has no timer.
+if [[ -s /var/lib/kubeone/cluster ]]; then echo "health.upkeep=$(upkeep_health)"; fi
 etcd=$(
   has_manifest etcd || true # for the version of a member that does not respond
   report_etcd with-health

@@ -33,6 +33,7 @@ import dev.kubeone.steps.services.ServiceProxy;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Step;
+import dev.kubeone.steps.upkeep.ControlPlaneUpkeep;
 import dev.kubeone.steps.watchdog.ApiWatchdog;
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,6 +48,7 @@ public final class Features {
             new PackageRepositories(),
             new BuiltInEndpoint(),
             new ApiWatchdog(),
+            new ControlPlaneUpkeep(),
             new Containerd(),
             new BundledImages(),
             new CustomFiles(),

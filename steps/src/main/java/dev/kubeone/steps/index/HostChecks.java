@@ -18,6 +18,7 @@ public final class HostChecks {
             dev.kubeone.steps.endpoint.EndpointCheck.ENDPOINT,
             dev.kubeone.steps.balancer.BalancerCheck.BALANCER,
             dev.kubeone.steps.watchdog.WatchdogCheck.WATCHDOG,
+            dev.kubeone.steps.upkeep.UpkeepCheck.UPKEEP,
             dev.kubeone.steps.network.NetworkCheck.NETWORK,
             dev.kubeone.steps.services.ServicesCheck.SERVICES,
             dev.kubeone.steps.dns.DnsCheck.DNS,

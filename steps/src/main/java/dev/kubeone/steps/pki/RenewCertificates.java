@@ -125,7 +125,12 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
     @Override
     public Script script(String variant) {
         return Script.of(getClass())
-                .with("controlplane/api-server.sh", "kubelet/respawn.sh", "pki/bundle.sh", "pki/user-pods.sh");
+                .with(
+                        "controlplane/api-server.sh",
+                        "kubelet/respawn.sh",
+                        "pki/bundle.sh",
+                        "pki/user-pods.sh",
+                        "pki/renew.sh");
     }
 
     @Override

@@ -7,7 +7,6 @@
 
 config=/etc/kubernetes/kubeone/kubeadm.yaml
 pki=/etc/kubernetes/pki
-restart_due=$KUBEONE_STATE/certificates-renewed
 
 read -ra wanted <<<"$NAMES"
 
@@ -40,19 +39,4 @@ if ! holds_all "$pki/apiserver.crt"; then
   if own_api && ! wait_until 150 "the API server to load its new certificate" served; then restart_api_server; fi
 fi
 
-if any_ends_within "$SOON_SECONDS"; then
-  install -d -m 700 "$KUBEONE_STATE"
-  touch "$restart_due"
-  kubeadm certs renew all --config "$config" >/dev/null
-  follow_bundle
-  changed "control plane certificates"
-fi
-if [[ -e $restart_due ]]; then
-  # etcd reads its certificates for each connection.
-  restart_api_server
-  respawn kube-controller-manager kube-scheduler
-  wait_until 180 "the controller manager and the scheduler to restart" all_run kube-controller-manager kube-scheduler ||
-    fail "the controller manager or the scheduler did not restart" "check their logs in /var/log/pods on the host, then retry"
-  restart_credential_users
-  rm -f "$restart_due"
-fi
+renew_certificates "$SOON_SECONDS" --config "$config"

@@ -8,8 +8,12 @@ import java.util.Optional;
 public final class RecordCheck extends HostCheck<RecordCheck.Facts> {
     public static final RecordCheck RECORD = new RecordCheck();
 
-    /** The contents of the files, which {@link Marks} parses. */
-    public record Facts(Optional<String> id, Optional<String> record, Optional<Lock> lock) {}
+    /**
+     * The contents of the files, which {@link Marks} parses.
+     *
+     * @param renewing whether the upkeep timer is restarting the control plane, during which no run gets the lock
+     */
+    public record Facts(Optional<String> id, Optional<String> record, Optional<Lock> lock, boolean renewing) {}
 
     /** The lock file, and the time since it was written by the host's own clock. */
     public record Lock(String content, String silentSeconds) {}

@@ -11,3 +11,4 @@ if load $state/run-lock && written=$(stat -c %Y $state/run-lock 2>/dev/null); th
   printf -v now '%(%s)T' -1
   fact lock "${content%$'\n'}" $((now - written))
 fi
+if [[ -e /run/control-plane-upkeep/renewing ]]; then fact renewing; fi

@@ -38,7 +38,8 @@ if [[ -n $FILE ]] && may_write; then
   exec 9<$state
   flock -w 10 9
   load "$FILE"
-  if [[ $content == "$EXPECTED" ]]; then replace; fi
+  # No run takes the lock while the upkeep timer restarts this control plane. See upkeep/renewal.sh.
+  if [[ $content == "$EXPECTED" && ! ($FILE == run-lock && $CREATE == true && -e /run/control-plane-upkeep/renewing) ]]; then replace; fi
 fi
 
 for name in cluster cluster-id cluster.json run-lock; do

@@ -33,6 +33,7 @@ part kubelet.log "${journal[@]}" -u kubelet
 part containerd.log "${journal[@]}" -u containerd
 if [[ -d /etc/kubeone/endpoint ]]; then part endpoint.log "${journal[@]}" -u 'api-endpoint-*'; fi
 if [[ -e /etc/kubeone/api-watchdog.sh ]]; then part api-watchdog.log "${journal[@]}" -u api-watchdog; fi
+if [[ -e /etc/kubeone/upkeep-renewal.sh ]]; then part upkeep.log "${journal[@]}" -u control-plane-upkeep; fi
 
 shopt -s nullglob
 for component in etcd kube-apiserver kube-controller-manager kube-scheduler; do

@@ -65,7 +65,7 @@ class HostHealthScriptTest {
         Files.createDirectories(root.resolve("kubernetes/pki/etcd"));
         Files.createDirectories(root.resolve("kubelet/pki"));
         bash("""
-                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 40 -keyout key -out crt \
+                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365 -keyout key -out crt \
                   -subj /O=system:nodes/CN=system:node:ip-1 2>/dev/null
                 cat crt key > kubelet/pki/kubelet-client-current.pem
                 echo "    client-certificate-data: $(base64 -w 0 crt)" > kubernetes/admin.conf
@@ -83,8 +83,36 @@ class HostHealthScriptTest {
         var unparsed = Condition.unknown("it cannot be parsed");
         var soon = new Condition(Health.HEALTHY, "expires within 30 days");
         assertThat(conditions(report, 0)).containsExactly(Condition.HEALTHY, unparsed, Condition.HEALTHY);
-        assertThat(conditions(report, 20)).containsExactly(soon, unparsed, soon);
-        assertThat(conditions(report, 41)).startsWith(Condition.unhealthy("expired"));
+        assertThat(conditions(report, 340)).containsExactly(soon, unparsed, soon);
+        assertThat(conditions(report, 345).get(0).health()).isEqualTo(Health.UNHEALTHY);
+        assertThat(conditions(report, 366)).startsWith(Condition.unhealthy("expired"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', textBlock = """
+            active   ~ success   ~ 1 hour  ~ 9 days   ~ HEALTHY
+            active   ~ success   ~ 9 days  ~ 25 hours ~ HEALTHY
+            active   ~ success   ~ 9 days  ~ 49 hours ~ UNHEALTHY it is overdue
+            active   ~ exit-code ~ 9 days  ~ 1 hour   ~ UNHEALTHY its last run failed
+            inactive ~ success   ~ 9 days  ~ 1 hour   ~ UNHEALTHY the timer is not active
+            """)
+    void theUpkeepTimerMustWork(String state, String result, String activeFor, String snapshotAge, String expected)
+            throws Exception {
+        bash("mkdir kubeone kubeone-snapshots; echo demo >kubeone/cluster; touch -d '%s ago' kubeone-snapshots/a.db"
+                .formatted(snapshotAge));
+        var systemctl = """
+                timeout() {
+                  case $* in
+                    *.timer) printf 'ActiveState=%s\\nActiveEnterTimestamp=%%s\\n' "$(date -u -d '%s ago' '+%%a %%F %%T UTC')" ;;
+                    *.service) echo Result=%s ;;
+                    *) return 124 ;;
+                  esac
+                }
+                """.formatted(state, activeFor, result);
+
+        var condition = report("return 7", systemctl).condition("upkeep");
+
+        assertThat(condition.health() + " " + condition.reason()).startsWith(expected);
     }
 
     private static List<Condition> conditions(HostReport report, int daysLater) {
@@ -94,11 +122,15 @@ class HostHealthScriptTest {
     }
 
     private HostReport report(String curl) throws Exception {
+        return report(curl, "timeout() { return 124; }\n");
+    }
+
+    private HostReport report(String curl, String timeout) throws Exception {
         var script = HealthObserver.SCRIPT
                 .withoutPrelude()
                 .replace("/etc/kubernetes", root + "/kubernetes")
-                .replace("/var/lib/kubelet", root + "/kubelet");
-        var output = bash("CONTROL_PLANE=true\ntimeout() { return 124; }\ncurl() { " + curl + "; }\n" + script);
+                .replace("/var/lib/kube", root + "/kube");
+        var output = bash("CONTROL_PLANE=true\n" + timeout + "curl() { " + curl + "; }\n" + script);
         return HostReport.of(Example.controlPlane("cp-1", "192.0.2.1"), true, output);
     }
 

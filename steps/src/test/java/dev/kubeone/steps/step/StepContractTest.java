@@ -57,6 +57,7 @@ class StepContractTest {
                         "ConfigureKubeProxy",
                         "ConfigureKubelet",
                         "ConfigureRepositories",
+                        "ConfigureUpkeep",
                         "ConfigureWatchdog",
                         "CordonNode",
                         "DecryptSecrets",

@@ -101,6 +101,7 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
                         "join/earlier-node.sh",
                         "balancer/built-in.sh",
                         "watchdog/unit.sh",
+                        "upkeep/timer.sh",
                         "operation/reset/functions.sh",
                         "operation/reset/leave.sh")
                 .then(Script.file("operation/reset/network.sh"))

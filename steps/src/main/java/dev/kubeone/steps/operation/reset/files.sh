@@ -46,8 +46,10 @@ fi
 # ---- files
 remove_endpoint
 remove_watchdog
+remove_upkeep
 wipe /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/cni /etc/cni/net.d /run/flannel /run/calico /run/nodeagent \
   /var/lib/calico /var/log/calico /run/cilium /var/run/kubernetes /var/log/pods /var/log/containers /run/kubeone-discovery.conf /etc/kubeone
+wipe /var/lib/kubeone-snapshots
 give_others_back
 if [[ -e $KUBEONE_STATE/inherited ]]; then
   while read -r sort path; do

@@ -560,6 +560,8 @@
           <environmentVariables>
             <!-- As in the launchers. Without a locale, Java uses ASCII for file names and arguments. -->
             <LC_ALL>C.UTF-8</LC_ALL>
+            <!-- A run generates a backup key there. -->
+            <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>
           </environmentVariables>
           <systemPropertyVariables>
             <kubeone.testLog>${test.log}</kubeone.testLog>
@@ -589,6 +591,8 @@
           <environmentVariables>
             <!-- As in the launchers. Without a locale, Java uses ASCII for file names and arguments. -->
             <LC_ALL>C.UTF-8</LC_ALL>
+            <!-- A run generates a backup key there. -->
+            <XDG_CONFIG_HOME>${project.build.directory}/config</XDG_CONFIG_HOME>
           </environmentVariables>
           <systemPropertyVariables>
             <kubeone.testLog>${test.log}</kubeone.testLog>

@@ -125,7 +125,7 @@ class AwsDemoE2E {
                         .isEmpty());
         assertThat(onControlPlane("iptables -t nat -S OUTPUT")).doesNotContain("kubeone");
         assertThat(finish(start("plan")).mustSucceed().output()).contains("othing to do");
-        // The upgrade stores an etcd snapshot, which contains all Secrets.
+
         assertThat(cluster.history("demo") + cluster.workerOutput() + cluster.stateFiles())
                 .doesNotContain(EmulatedAws.SECRET_KEY);
         System.out.println(

@@ -2,19 +2,12 @@ package dev.kubeone.lab;
 
 import static dev.kubeone.lab.SimulatedSite.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kubeone.client.run.BackupRequests;
-import dev.kubeone.client.server.Server;
-import dev.kubeone.model.backup.BackupRequest;
 import dev.kubeone.model.backup.ScheduledBackup;
-import dev.kubeone.sealing.age.AgeKey;
 import dev.kubeone.testing.NeedsLab;
 import dev.kubeone.testing.Tier;
-import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.schedules.BackupScheduleStore;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -42,9 +35,11 @@ class BackupCommandsIT {
         folder = directory;
         site = new SimulatedSite(directory);
         site.startWorker("signatures");
-        site.client("apply", "-y").mustSucceed();
+        assertThat(site.client("apply", "-y").mustSucceed().output())
+                .contains("Backups are encrypted for the key", "Keep a copy");
         assertThat(site.client("backup", "create").mustSucceed().output())
-                .contains("Generated the backup key", "Keep a copy", "Created backup");
+                .contains("Created backup")
+                .doesNotContain("Keep a copy");
         site.client("backup", "download", "latest", "saved.age").mustSucceed();
     }
 
@@ -102,7 +97,7 @@ class BackupCommandsIT {
                         .mustSucceed()
                         .output())
                 .contains("1.34.3");
-        assertThat(site.client("backup", "list").output()).contains(" snapshot ", " scheduled ", " manual ");
+        assertThat(site.client("backup", "list").output()).contains(" automatic ", " scheduled ", " manual ");
 
         var schedules = new BackupScheduleStore(site.temporal());
         var stored = schedules.store().read(CLUSTER);
@@ -122,36 +117,22 @@ class BackupCommandsIT {
     }
 
     @Test
-    void theSnapshotOfAnUpgradeIsDownloadedOnlyByItsName(@TempDir Path directory) throws IOException {
+    void anInstallAnUpgradeAndAResetTakeBackupsThatTheOperatorsKeyOpens(@TempDir Path directory) throws IOException {
         try (var upgraded = new SimulatedSite(directory)) {
             upgraded.startWorker("signatures");
             upgraded.client("apply", "-y").mustSucceed();
-            upgraded.client("backup", "create").mustSucceed();
+            assertThat(upgraded.client("status", "-m", "kubeone.yaml").output()).contains("Backups: the latest is");
             upgraded.setVersion("1.34.3");
             upgraded.client("apply", "-y").mustSucceed();
-            var newest = upgraded.json("backup", "list").at("/backups/0");
-            assertThat(newest.at("/kind").asText()).isEqualTo("SNAPSHOT");
-            var snapshot = newest.at("/name").asText();
+            upgraded.client("start-reset", "-y").mustSucceed();
 
-            upgraded.client("backup", "download", "latest", "prod.tar.age").mustSucceed();
-            upgraded.client("backup", "inspect", "prod.tar.age").mustSucceed();
-            assertFails(upgraded.client("backup", "download", snapshot, "prod.tar.age"), 2, "is saved unencrypted");
-            assertThat(upgraded.client("backup", "download", snapshot)
-                            .mustSucceed()
-                            .output())
-                    .contains("is not encrypted");
-
-            // An earlier client sends this request for "latest".
-            var request = BackupRequest.of(
-                    BackupRequest.Action.DOWNLOAD,
-                    CLUSTER,
-                    snapshot,
-                    List.of(AgeKey.generate().recipient()));
-            try (var owner = upgraded.signedBy(SimulatedSite.OWNER)) {
-                var requests = new BackupRequests(
-                        new Server(owner.client(), "", "", true, Names.SIMULATED_TASK_QUEUE, () -> {}));
-                assertThatThrownBy(() -> requests.download(request, InputStream::readAllBytes))
-                        .hasMessageContaining("is a bare snapshot");
+            var backups = upgraded.json("backup", "list").path("backups");
+            assertThat(backups).hasSize(3);
+            for (var backup : backups) {
+                assertThat(backup.path("kind").asText()).isEqualTo("FULL");
+                upgraded.client("backup", "download", backup.path("name").asText(), "prod.tar.age")
+                        .mustSucceed();
+                upgraded.client("backup", "inspect", "prod.tar.age").mustSucceed();
             }
         }
     }

@@ -104,7 +104,8 @@ class HelmChartE2E {
             assertThat(managed.onHost(managed.controlPlane(1), KUBECTL + "get nodes --no-headers"))
                     .contains(" Ready ", " v" + FROM);
             client("backup", "create", "-m", manifest);
-            var backup = hosts.onHost(host, "basename /srv/snapshots/kubeone/_backups/managed/*.age .tar.age")
+            var backup = hosts.onHost(
+                            host, "basename $(ls /srv/snapshots/kubeone/_backups/managed/*.age | tail -n 1) .tar.age")
                     .strip();
             replaceWorkers(hosts);
             assertThat(client("backup", "list", "managed")).contains(backup);

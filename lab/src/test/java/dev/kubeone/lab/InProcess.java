@@ -1,9 +1,9 @@
 package dev.kubeone.lab;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.kubernetes.TunnelledApis;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
@@ -51,7 +51,7 @@ final class InProcess implements AutoCloseable {
         services = new StepServices(
                 hosts,
                 new TunnelledApis(hosts),
-                StoredSnapshots.in(folder.resolve("snapshots")),
+                EncryptedBackups.in(folder),
                 Secrets.WITHOUT_KEY,
                 new DirectWeb(),
                 new Components(new HelmTemplates()));

@@ -39,7 +39,7 @@ public final class Invariants implements AutoCloseable {
         return ledger::get;
     }
 
-    /** Returns the backups and snapshots, newest first. */
+    /** Returns the backups in the store, newest first. */
     public JsonNode backups() {
         return lab.client("backup", "list", cluster.name(), "-o", "json").json().path("backups");
     }

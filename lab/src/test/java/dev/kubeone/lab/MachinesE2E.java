@@ -61,7 +61,7 @@ class MachinesE2E {
         assertThat(cluster.nodes()).hasSize(3).allMatch(node -> node.endsWith(" Ready"));
         assertThat(cluster.client("plan", "-m", manifest(OLD, 1, "").toString()).output())
                 .contains("othing to do");
-        // Check this before the upgrade, which stores an etcd snapshot that contains all Secrets.
+
         assertThat(cluster.stateFiles()).doesNotContain(TOKEN);
     }
 

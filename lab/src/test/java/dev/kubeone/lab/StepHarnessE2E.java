@@ -38,7 +38,7 @@ class StepHarnessE2E {
 
     /** Steps that prepare a later step, and remain in the plan until that step has run. */
     private static final Set<String> NEEDED_UNTIL_LATER = Set.of(
-            "DrainNode", "FindVersion", "PrefetchUpgrade", "PullImages", "RecordFiles", "SnapshotEtcd", "UncordonNode");
+            "DrainNode", "FindVersion", "PrefetchUpgrade", "PullImages", "RecordFiles", "TakeBackup", "UncordonNode");
 
     private final Path folder = Checkout.outputs().resolve("step-harness");
     private final Set<String> proven = new TreeSet<>();

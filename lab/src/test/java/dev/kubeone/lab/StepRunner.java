@@ -1,7 +1,7 @@
 package dev.kubeone.lab;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.kubernetes.TunnelledApis;
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.helm.HelmTemplates;
 import dev.kubeone.hosts.Hosts;
@@ -15,6 +15,7 @@ import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepServices;
@@ -31,14 +32,14 @@ public final class StepRunner implements AutoCloseable {
     private final String cluster;
     private final KubeOneCluster manifest;
     private final Hosts hosts;
-    private final StoredSnapshots snapshots;
+    private final BackupStore snapshots;
     private final List<String> said = new CopyOnWriteArrayList<>();
 
     public StepRunner(String cluster, Path manifest, Path folder) {
         this.cluster = cluster;
         this.manifest = read(manifest);
         this.hosts = new SshHosts(SshOptions.withKnownHosts(folder.resolve("known_hosts")));
-        this.snapshots = StoredSnapshots.in(folder.resolve("snapshots"));
+        this.snapshots = EncryptedBackups.in(folder);
     }
 
     /** @param host the host's display name, or "cluster" */

@@ -49,6 +49,7 @@ class StoredStateIT {
             assertThat(install.at("/run/steps").findValuesAsText("name")).contains("KubeadmInit");
             assertThat(local.client("backup", "list", "prod").mustSucceed().output())
                     .containsPattern("snapshot .* 1\\.33\\.13");
+            assertThat(directory.resolve("kubeone/snapshots/prod")).isEmptyDirectory();
 
             if (!signed) {
                 local.client("sign", "-y").mustSucceed();

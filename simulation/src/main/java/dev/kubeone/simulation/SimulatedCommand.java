@@ -64,7 +64,7 @@ final class SimulatedCommand {
             case "prepare-scratch", "receive-in-scratch", "remove-scratch", "receive-snapshot", "receive-files" ->
                 success("");
             case "verify-in-scratch" -> success(SimulatedBackup.verified(command.environment()));
-            case "remove-snapshot", "rotation/read-rotation.sh" -> success("");
+            case "remove-snapshot", "list-host-snapshots", "rotation/read-rotation.sh" -> success("");
             case "rotation/read-signer.sh" ->
                 success("published=0\nnow=" + world.clock().nowMs() / 1000 + "\ntokenKey=simulated\n");
             case "list-certificates" ->

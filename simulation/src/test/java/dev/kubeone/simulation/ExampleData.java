@@ -9,8 +9,7 @@ import dev.kubeone.steps.restore.EncryptionChoice;
 import dev.kubeone.steps.restore.Identity;
 import dev.kubeone.steps.restore.Lineage;
 import dev.kubeone.steps.restore.RestorePoint;
-import dev.kubeone.steps.snapshots.BareSnapshots;
-import dev.kubeone.steps.snapshots.Snapshot;
+import dev.kubeone.steps.snapshots.BackupContents;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,11 +24,12 @@ final class ExampleData {
         return new Survivors(List.of(member(1)));
     }
 
-    /** Without a member that responds, the run takes no backup first, for which a worker's key is needed. */
     static RestorePoint restorePoint(StepHarness harness) {
-        var snapshot = new Snapshot("demo", "s1", "test", "cp-1", "1.33.13", 0, 0, Sha256.hex(""), "", 50, 1);
-        harness.snapshots().keep(snapshot, sink -> {});
-        var backup = new BareSnapshots(harness.snapshots()).find("demo", "s1");
+        var snapshot = Backup.ofSnapshot("demo", "s1", "test")
+                .kubernetesVersion("1.33.13")
+                .sha256(Sha256.hex(""))
+                .revision(50);
+        var backup = harness.backups().keep(new BackupContents(snapshot.build(), "", Map.of()), sink -> {});
         return restorePoint(backup, List.of(member(1), member(2), member(3)), Optional.of(IDENTITY));
     }
 

@@ -3,9 +3,9 @@ package dev.kubeone.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -364,7 +364,7 @@ class MachinesOnSimulatedHostsTest {
                 .controlPlanes(wanted.controlPlane().hosts())
                 .source(ObjectSource.of(step, wanted, ExampleCluster.addons()))
                 .build();
-        var services = SimulatedServices.of(world, StoredSnapshots.in(folder.resolve("snapshots")));
+        var services = SimulatedServices.of(world, EncryptedBackups.in(folder));
         return Operations.step(step.name()).run(new StepContext(input, services, time.progress(said::add)));
     }
 }

@@ -180,8 +180,7 @@ class ReferencesOnSimulatedHostsTest {
 
     private StepServices services() {
         var secrets = Secrets.of(new KeyedValues(key), WorkerSources.of(variables, List.of()));
-        return new StepServices(
-                plain.hosts(), plain.apis(), plain.snapshots(), secrets, plain.web(), plain.components());
+        return new StepServices(plain.hosts(), plain.apis(), plain.backups(), secrets, plain.web(), plain.components());
     }
 
     private ObservationActivitiesImpl activities() {

@@ -83,7 +83,7 @@ class ReplaceHostsTest {
         var plan = installed(OLD).plan(RunKind.APPLY, NEW, REMOVE);
 
         var ids = plan.steps().map(PlannedStep::id).toList();
-        assertThat(ids.get(0)).isEqualTo("cluster/SnapshotEtcd");
+        assertThat(ids.get(0)).isEqualTo("cluster/TakeBackup");
         assertThat(ids.stream().takeWhile(id -> !id.endsWith("/DrainNode")))
                 .contains("new-w-1/CheckPodNetwork", "new-w-2/CheckPodNetwork", "new-cp-1/CheckPodNetwork")
                 .containsAll(OLD.hosts().stream()

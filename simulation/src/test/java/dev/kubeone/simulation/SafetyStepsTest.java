@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -28,13 +29,13 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.steps.backup.SnapshotEtcd;
 import dev.kubeone.steps.drain.DrainNode;
 import dev.kubeone.steps.drain.UncordonNode;
-import dev.kubeone.steps.etcd.SnapshotEtcd;
 import dev.kubeone.steps.kubernetes.Cordon;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.planner.Operations;
-import dev.kubeone.steps.snapshots.Snapshot;
+import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
@@ -205,16 +206,15 @@ class SafetyStepsTest {
     }
 
     @Test
-    void aSnapshotIsVerifiedAndKeptAndOldOnesGoAfterThat() {
-        for (var run : List.of("run-1", "run-2", "run-3")) {
-            assertThat(snapshot(run).message()).contains("keys at revision").contains("verified");
+    void theSnapshotStepOfAStoredPlanTakesAFullBackupAndOldOnesGoAfterThat() {
+        for (var run : List.of("run-1", "run-2", "run-3", "run-3")) {
+            assertThat(snapshot(run).warnings()).singleElement().asString().contains("the cluster has no backup key");
         }
-        assertThat(snapshot("run-3").changed()).as("the same run").isFalse();
 
         assertThat(store().list("demo"))
-                .extracting(Snapshot::origin)
-                .hasSize(2)
-                .allSatisfy(origin -> assertThat(origin).endsWith("/cluster/SnapshotEtcd"));
+                .allMatch(Backup::full)
+                .extracting(Backup::origin)
+                .containsExactly("run-3/cluster/SnapshotEtcd", "run-2/cluster/SnapshotEtcd");
     }
 
     @Test
@@ -326,8 +326,8 @@ class SafetyStepsTest {
         return step.run(new StepContext(input, SimulatedServices.of(world, store()), progress));
     }
 
-    private StoredSnapshots store() {
-        return StoredSnapshots.in(folder.resolve("snapshots"));
+    private BackupStore store() {
+        return EncryptedBackups.in(folder);
     }
 
     private NodeFacts node() {

@@ -1,13 +1,12 @@
 package dev.kubeone.simulation;
 
-import dev.kubeone.activities.snapshots.StoredSnapshots;
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.helm.HelmTemplates;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.secrets.Secrets;
-import dev.kubeone.steps.snapshots.SnapshotStore;
+import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.steps.step.StepServices;
-import java.nio.file.Path;
 
 /** Creates step services for tests on simulated hosts. */
 final class SimulatedServices {
@@ -16,12 +15,12 @@ final class SimulatedServices {
 
     private SimulatedServices() {}
 
-    /** For steps that do not store snapshots. */
+    /** Each world has a store of its own. */
     static StepServices of(SimulatedWorld world) {
-        return of(world, StoredSnapshots.in(Path.of("target", "no-snapshots")));
+        return of(world, EncryptedBackups.in(world.directory().cluster("worker")));
     }
 
-    static StepServices of(SimulatedWorld world, SnapshotStore store) {
+    static StepServices of(SimulatedWorld world, BackupStore store) {
         return new StepServices(world.hosts(), world.apis(), store, Secrets.WITHOUT_KEY, new DirectWeb(), COMPONENTS);
     }
 }

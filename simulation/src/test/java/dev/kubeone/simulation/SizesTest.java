@@ -2,9 +2,9 @@ package dev.kubeone.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -114,9 +114,6 @@ class SizesTest {
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         Operations.step(step.name())
-                .run(new StepContext(
-                        input,
-                        SimulatedServices.of(world, StoredSnapshots.in(folder.resolve("snapshots"))),
-                        any -> {}));
+                .run(new StepContext(input, SimulatedServices.of(world, EncryptedBackups.in(folder)), any -> {}));
     }
 }

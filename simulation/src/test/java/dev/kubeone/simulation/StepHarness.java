@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.ArchiveFiles;
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -27,18 +25,15 @@ import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.planner.Planner;
-import dev.kubeone.steps.snapshots.SnapshotStore;
+import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
-import dev.kubeone.steps.step.StepServices;
-import dev.kubeone.workflows.stores.DirectoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -68,7 +63,7 @@ final class StepHarness {
 
     /** These steps prepare for later steps, so they remain in the plan after they finish. */
     private static final Set<String> NEEDED_UNTIL_LATER = Set.of(
-            "DrainNode", "FindVersion", "PrefetchUpgrade", "PullImages", "RecordFiles", "SnapshotEtcd", "UncordonNode");
+            "DrainNode", "FindVersion", "PrefetchUpgrade", "PullImages", "RecordFiles", "TakeBackup", "UncordonNode");
 
     /** These report their result as a change every time. */
     private static final Set<String> REPEATS_HARMLESSLY = Set.of("ReplaceMachines", "TakeBackup", "UploadSnapshot");
@@ -300,30 +295,14 @@ final class StepHarness {
                 .workers(manifest.staticWorkers().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
-        var plain = SimulatedServices.of(world, snapshots());
-        var services = step.name().equals("TakeBackup") ? withArchives(plain) : plain;
+        var services = SimulatedServices.of(world, backups());
         var observer = new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time));
         return Operations.step(step.name())
                 .run(new StepContext(input, services, time.progress(line -> {}), observer::diagnose));
     }
 
-    private StepServices withArchives(StepServices plain) {
-        var backups = new EncryptedBackups(
-                new ArchiveFiles(DirectoryStore.ofWorker(folder.resolve("backups"))),
-                snapshots(),
-                WorkerKey.in(folder.resolve("keys")));
-        return new StepServices(
-                plain.hosts(),
-                plain.apis(),
-                plain.snapshots(),
-                plain.secrets(),
-                plain.web(),
-                plain.components(),
-                backups);
-    }
-
-    SnapshotStore snapshots() {
-        return StoredSnapshots.in(folder.resolve("snapshots"));
+    BackupStore backups() {
+        return EncryptedBackups.in(folder);
     }
 
     private HostConfig target(KubeOneCluster manifest, PlannedStep step) {

@@ -2,9 +2,9 @@ package dev.kubeone.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.HostConfig;
@@ -213,9 +213,7 @@ class UpgradeOnSimulatedHostsTest {
                 .build();
         return Operations.step(step.name())
                 .run(new StepContext(
-                        input,
-                        SimulatedServices.of(world, StoredSnapshots.in(folder.resolve("snapshots"))),
-                        time.progress(line -> {})));
+                        input, SimulatedServices.of(world, EncryptedBackups.in(folder)), time.progress(line -> {})));
     }
 
     private static HostConfig target(KubeOneCluster manifest, PlannedStep step) {

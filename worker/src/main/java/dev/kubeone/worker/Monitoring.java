@@ -57,8 +57,7 @@ final class Monitoring implements AutoCloseable {
         }
         // The test server does not support listing runs.
         if (!connection.isTestServer()) {
-            clusters =
-                    new ClusterMetrics(metrics, connection.client(), queue, services.snapshots(), services.backups());
+            clusters = new ClusterMetrics(metrics, connection.client(), queue, services.backups());
             clusters.start();
         }
     }

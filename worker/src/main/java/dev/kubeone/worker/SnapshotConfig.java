@@ -3,9 +3,7 @@ package dev.kubeone.worker;
 import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.record.ClusterStore;
 import dev.kubeone.activities.snapshots.ArchiveFiles;
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.sealing.WorkerKey;
-import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.workflows.stores.DirectoryStore;
 import dev.kubeone.workflows.stores.FileStore;
 import dev.kubeone.workflows.stores.S3Options;
@@ -15,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** The location of etcd snapshots. Exactly one component is present. */
+/** The location of backups. Exactly one component is present. */
 record SnapshotConfig(Optional<Path> folder, Optional<S3Options> s3) {
     private static final String VARIABLE = "KUBEONE_SNAPSHOTS";
 
@@ -30,16 +28,12 @@ record SnapshotConfig(Optional<Path> folder, Optional<S3Options> s3) {
                 .orElseGet(() -> new SnapshotConfig(Optional.of(state.resolve("snapshots")), Optional.empty()));
     }
 
-    EncryptedBackups backups(SnapshotStore snapshots, WorkerKey key) {
-        return new EncryptedBackups(new ArchiveFiles(files()), snapshots, key);
+    EncryptedBackups backups(WorkerKey key) {
+        return new EncryptedBackups(new ArchiveFiles(files()), key);
     }
 
     ClusterStore clusters(WorkerKey key, String taskQueue) {
         return new ClusterStore(files(), key, taskQueue);
-    }
-
-    SnapshotStore store() {
-        return new StoredSnapshots(files());
     }
 
     private FileStore files() {

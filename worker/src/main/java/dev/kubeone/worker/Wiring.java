@@ -2,6 +2,7 @@ package dev.kubeone.worker;
 
 import dev.kubeone.activities.access.AccessActivitiesImpl;
 import dev.kubeone.activities.backup.BackupActivitiesImpl;
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.etcd.EtcdActivitiesImpl;
 import dev.kubeone.activities.fleet.FleetActivitiesImpl;
 import dev.kubeone.activities.kubernetes.TunnelledApis;
@@ -84,6 +85,7 @@ final class Wiring implements AutoCloseable {
     private final TemporalConnection connection;
     private final WorkerFactory factory;
     private final StepServices services;
+    private final EncryptedBackups backups;
     private final LostActivities lost;
     private final RunLocks locks;
     private final Optional<Monitoring> monitoring;
@@ -94,9 +96,11 @@ final class Wiring implements AutoCloseable {
             TemporalConnection connection,
             WorkerFactory factory,
             StepServices services,
+            EncryptedBackups backups,
             LostActivities lost,
             RunLocks locks,
             Optional<Monitoring> monitoring) {
+        this.backups = backups;
         this.locks = locks;
         this.lost = lost;
         this.connection = connection;
@@ -123,10 +127,10 @@ final class Wiring implements AutoCloseable {
                 .<Notices>map(url -> new Webhook(url, config.webhookSecret()))
                 .orElse(Notices.NONE);
         var components = new Components(new HelmTemplates());
-        var snapshots = config.snapshots().store();
-        var backups = config.snapshots().backups(snapshots, key);
+
+        var backups = config.snapshots().backups(key);
         var services = new StepServices(
-                world.hosts(), apis.apply(world.apis()), snapshots, secrets, new DirectWeb(), components, backups);
+                world.hosts(), apis.apply(world.apis()), backups, secrets, new DirectWeb(), components);
         var logs = new RunLogs(config.state().resolve("runs"));
         var steps = new StepActivity(services, logs, StepTime.REAL);
         var rehearsals = new Rehearsals(config.state().resolve("rehearsals"), secrets, components);
@@ -157,7 +161,7 @@ final class Wiring implements AutoCloseable {
                 services,
                 catalog,
                 notices,
-                Optional.of(new RecordInspection(clusters, openRuns, secrets)));
+                Optional.of(new RecordInspection(clusters, openRuns, secrets, backups)));
         var runExclusion = new RunExclusion(connection.client(), RunExclusion.WAIT);
         var factory = WorkerSetup.newFactory(
                 connection.client(presence.identity()),
@@ -195,13 +199,14 @@ final class Wiring implements AutoCloseable {
                 rehearsals,
                 schedules,
                 steps);
-        return new Wiring(connection, factory, services, lost, locks, monitoring);
+        return new Wiring(connection, factory, services, backups, lost, locks, monitoring);
     }
 
     /** Starts polling and logs the task queue and server. */
     void start(WorkerConfig config) {
         factory.start();
         locks.start();
+        var unusedMigration = tending.scheduleWithFixedDelay(this::migrateBackups, 0, 1, TimeUnit.DAYS);
         if (!connection.isTestServer()) {
             var unused = tending.scheduleWithFixedDelay(this::tend, 1, TimeUnit.DAYS.toMinutes(1), TimeUnit.MINUTES);
         }
@@ -239,6 +244,14 @@ final class Wiring implements AutoCloseable {
             new UnneededPayloads(connection.client(), connection.payloads()).remove(Instant.now());
         } catch (RuntimeException e) {
             LOG.warn("could not remove unused payloads; will retry in 24 hours", e);
+        }
+    }
+
+    private void migrateBackups() {
+        try {
+            backups.migrate();
+        } catch (RuntimeException e) {
+            LOG.warn("could not check the store for unencrypted snapshots; will retry in 24 hours: {}", e.getMessage());
         }
     }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     allowed_signers} in the state directory. Empty with KUBEONE_TRUST=server, which trusts all clients of the server
  * @param webhook KUBEONE_WEBHOOK_URL: the URL that receives notifications
  * @param webhookSecret KUBEONE_WEBHOOK_SECRET: the key that signs notifications
- * @param snapshots KUBEONE_SNAPSHOTS…: the location of etcd snapshots; defaults to the state directory
+ * @param snapshots KUBEONE_SNAPSHOTS…: the location of backups; defaults to the state directory
  * @param monitoring KUBEONE_MONITORING=HOST:PORT: the address for metrics and health checks; disabled if unset
  * @param simulationSpeed KUBEONE_SIMULATION_SPEED: the speed of simulated steps relative to real ones
  */

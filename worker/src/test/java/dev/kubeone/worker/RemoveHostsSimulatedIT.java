@@ -49,7 +49,7 @@ class RemoveHostsSimulatedIT {
             assertThat(part.steps())
                     .extracting(step -> step.id())
                     .containsExactly(
-                            "cluster/SnapshotEtcd",
+                            "cluster/TakeBackup",
                             "cp-3/DrainNode",
                             "cp-3/ResetHost",
                             "cp-3/RemoveNode",

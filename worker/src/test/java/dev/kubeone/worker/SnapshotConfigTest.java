@@ -3,12 +3,15 @@ package dev.kubeone.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kubeone.model.backup.Backup;
+import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.workflows.stores.S3Options;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,27 +19,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SnapshotConfigTest {
     private static final Path STATE = Path.of("/state");
 
+    @TempDir
+    private static Path keys;
+
     @Test
     void snapshotsDefaultToTheStateDirectory() {
-        assertThat(from(Map.of()).store().place("demo", "a")).isEqualTo("/state/snapshots/demo/a.db");
+        assertThat(place(from(Map.of()))).isEqualTo("/state/snapshots/_backups/demo/a.tar.age");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"file:/backup/etcd", "file:///backup/etcd"})
     void aPathSelectsADirectory(String place) {
-        assertThat(from(Map.of("KUBEONE_SNAPSHOTS", place)).store().place("demo", "a"))
-                .isEqualTo("/backup/etcd/demo/a.db");
+        assertThat(place(from(Map.of("KUBEONE_SNAPSHOTS", place)))).isEqualTo("/backup/etcd/_backups/demo/a.tar.age");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "s3://backups, s3://backups/demo/a.db",
-        "s3://backups/, s3://backups/demo/a.db",
-        "s3://backups/a//b/, s3://backups/a/b/demo/a.db"
+        "s3://backups, s3://backups/_backups/demo/a.tar.age",
+        "s3://backups/, s3://backups/_backups/demo/a.tar.age",
+        "s3://backups/a//b/, s3://backups/a/b/_backups/demo/a.tar.age"
     })
     void aBucketMayHaveAPrefix(String place, String object) {
-        assertThat(from(Map.of("KUBEONE_SNAPSHOTS", place)).store().place("demo", "a"))
-                .isEqualTo(object);
+        assertThat(place(from(Map.of("KUBEONE_SNAPSHOTS", place)))).isEqualTo(object);
     }
 
     @Test
@@ -86,6 +90,11 @@ class SnapshotConfigTest {
         assertThatThrownBy(() -> from(Map.of("KUBEONE_SNAPSHOTS_ENDPOINT", "https://s3.example.com")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("KUBEONE_SNAPSHOTS is not a bucket URL");
+    }
+
+    private static String place(SnapshotConfig config) {
+        return config.backups(WorkerKey.in(keys))
+                .place(Backup.ofSnapshot("demo", "a", "").build());
     }
 
     private static SnapshotConfig from(Map<String, String> environment) {

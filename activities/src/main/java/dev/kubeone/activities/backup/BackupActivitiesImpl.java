@@ -13,6 +13,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.sealing.age.AgeKey;
+import dev.kubeone.steps.backup.BackupRecipients;
 import dev.kubeone.steps.backup.BackupSource;
 import dev.kubeone.steps.backup.BackupTaker;
 import dev.kubeone.steps.backup.BackupVerifier;
@@ -66,22 +67,28 @@ public final class BackupActivitiesImpl implements BackupActivities {
                         request.manifest() == null ? operators.known(cluster) : operators.current(manifest(request)),
                         "",
                         "");
+            case LIST_ON_HOSTS -> onHosts(request).list();
+            case IMPORT_FROM_HOST ->
+                located(store.list(cluster).stream()
+                        .filter(backup -> backup.name().equals(request.name()))
+                        .findFirst()
+                        .orElseGet(() -> onHosts(request).copy(request.name(), imports(cluster))));
             case SET_RECIPIENTS -> {
                 operators.set(manifest(request), recipients(request));
                 yield new BackupAnswer(List.of(), request.recipients(), "", "");
             }
-            case CREATE -> located(take(manifest(request), false));
+            case CREATE -> located(forOperators(take(manifest(request), false)));
             case VERIFY -> verify(store.find(cluster, request.name()), manifest(request));
             case DELETE -> {
                 var backup = store.find(cluster, request.name());
                 store.delete(backup);
                 yield located(backup);
             }
-            case DOWNLOAD -> transfers().download(toDownload(request), recipients(request));
+            case DOWNLOAD -> transfers().download(store.find(cluster, request.name()));
             case IMPORT ->
                 located(transfers()
                         .receive(request, operators.known(cluster).isEmpty() ? recipients(request) : List.of(), key));
-            case IMPORT_SNAPSHOT -> located(transfers().receiveSnapshot(request, key));
+            case IMPORT_SNAPSHOT -> located(transfers().receiveSnapshot(request, imports(cluster), key));
             case SNAPSHOT ->
                 clusters.on(
                         manifest(request),
@@ -96,16 +103,46 @@ public final class BackupActivitiesImpl implements BackupActivities {
 
     @Override
     public Backup takeScheduledBackup(ScheduledBackup request) {
-        return withHeartbeats("create a backup", () -> take(request.manifest(), true));
+        return withHeartbeats("create a backup", () -> {
+            var taken = take(request.manifest(), true);
+            if (taken.onlyForWorker()) {
+                // The firing ends here, and the store must not fill up.
+                deleteExpired(request, taken);
+            }
+            return forOperators(taken);
+        });
     }
 
     @Override
     public List<String> deleteExpiredBackups(ScheduledBackup request, Backup taken) {
-        return withHeartbeats("delete expired backups", () -> {
-            var expired = request.expired(store.list(taken.cluster()), taken);
-            expired.forEach(store::delete);
-            return expired.stream().map(Backup::name).toList();
+        return withHeartbeats("delete expired backups", () -> deleteExpired(request, taken));
+    }
+
+    private List<String> deleteExpired(ScheduledBackup request, Backup taken) {
+        var expired = request.expired(store.list(taken.cluster()), taken);
+        expired.forEach(store::delete);
+        return expired.stream().map(Backup::name).toList();
+    }
+
+    private static Backup forOperators(Backup backup) {
+        BackupRecipients.missing(backup).ifPresent(failure -> {
+            throw new OperatorException(failure);
         });
+        return backup;
+    }
+
+    private SnapshotImport imports(String cluster) {
+        return new SnapshotImport(store, operators.known(cluster));
+    }
+
+    private SnapshotsOnHosts onHosts(BackupRequest request) {
+        var cluster = request.cluster();
+        return new SnapshotsOnHosts(
+                cluster,
+                clusters.hostsOf(cluster),
+                request.manifest() == null
+                        ? clusters.controlPlanes(cluster)
+                        : manifest(request).controlPlane().hosts());
     }
 
     private Backup take(KubeOneCluster manifest, boolean scheduled) {
@@ -115,7 +152,7 @@ public final class BackupActivitiesImpl implements BackupActivities {
                 "create a backup",
                 hosts -> new BackupTaker(hosts::session, store, LOG::info)
                         .take(
-                                new BackupTaker.Order(manifest.name(), origin, scheduled),
+                                new BackupTaker.Order(manifest.name(), origin, scheduled, false, List.of()),
                                 BackupSource.of(manifest),
                                 manifest.controlPlane().hosts()));
     }
@@ -127,28 +164,13 @@ public final class BackupActivitiesImpl implements BackupActivities {
                 : all;
     }
 
-    /** Earlier clients resolve "latest" themselves, so a snapshot's name in a request does not prove that the user chose it. */
-    private Backup toDownload(BackupRequest request) {
-        var backup = store.find(request.cluster(), request.name());
-        if (backup.full() || (request.unencrypted() && backup.name().equals(request.name()))) {
-            return backup;
-        }
-        throw new OperatorException(
-                FailureKind.USAGE,
-                request.action().what(),
-                request.cluster(),
-                backup.name() + " is a bare snapshot, which would be saved with all Secrets unencrypted",
-                "name a full backup from kubeone-client backup list " + request.cluster()
-                        + "; to save this snapshot, name it with a client of the worker's release");
-    }
-
     private BackupAnswer verify(Backup backup, KubeOneCluster manifest) {
         var found = clusters.on(
                 manifest,
                 "verify the backup",
                 hosts -> new BackupVerifier(hosts::session, store)
                         .verify(backup, manifest.controlPlane().hosts()));
-        return BackupAnswer.of(store.find(backup.cluster(), backup.name()), found);
+        return BackupAnswer.of(forOperators(store.find(backup.cluster(), backup.name())), found);
     }
 
     private BackupAnswer located(Backup backup) {

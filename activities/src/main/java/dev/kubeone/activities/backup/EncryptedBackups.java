@@ -10,16 +10,18 @@ import dev.kubeone.sealing.age.AgeInput;
 import dev.kubeone.sealing.age.AgeKey;
 import dev.kubeone.steps.snapshots.BackupContents;
 import dev.kubeone.steps.snapshots.BackupStore;
-import dev.kubeone.steps.snapshots.BareSnapshots;
-import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.workflows.backup.BackupArchive;
+import dev.kubeone.workflows.backup.DigestedOutput;
 import dev.kubeone.workflows.backup.OpenArchive;
+import dev.kubeone.workflows.stores.DirectoryStore;
 import dev.kubeone.workflows.stores.FileStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -36,17 +38,31 @@ public final class EncryptedBackups implements BackupStore {
     private static final int LARGEST_RECORD = 1024 * 1024;
 
     private final ArchiveFiles files;
-    private final BareSnapshots bare;
+    private final PlainSnapshots plain;
     private final WorkerKey workerKey;
     private final List<AgeKey> keys;
     private final RecipientsFile recipients;
 
-    public EncryptedBackups(ArchiveFiles files, SnapshotStore snapshots, WorkerKey workerKey) {
+    public EncryptedBackups(ArchiveFiles files, WorkerKey workerKey) {
         this.files = files;
-        this.bare = new BareSnapshots(snapshots);
+        this.plain = new PlainSnapshots(
+                files.store(), (backup, content) -> write(new BackupContents(backup, "", Map.of()), content));
         this.workerKey = workerKey;
         this.keys = workerKey.derived("backups").stream().map(AgeKey::of).toList();
         this.recipients = new RecipientsFile(files, workerKey);
+    }
+
+    /** Returns a store that has its own worker key, both in this directory. */
+    public static EncryptedBackups in(Path directory) {
+        return new EncryptedBackups(
+                new ArchiveFiles(DirectoryStore.ofWorker(directory.resolve("snapshots"))),
+                WorkerKey.in(directory.resolve("keys")));
+    }
+
+    /** Updates what earlier releases and previous worker keys have left in the store. */
+    public void migrate() {
+        plain.clusters().forEach(plain::encrypt);
+        clusters().forEach(this::recipients);
     }
 
     @Override
@@ -56,10 +72,10 @@ public final class EncryptedBackups implements BackupStore {
 
     @Override
     public List<Backup> list(String cluster) {
-        var full = files.list(cluster).stream()
+        plain.encrypt(cluster);
+        return files.list(cluster).stream()
                 .filter(file -> file.endsWith(RECORD))
-                .flatMap(file -> record(cluster, file).stream());
-        return Stream.concat(full, bare.list(cluster).stream())
+                .flatMap(file -> record(cluster, file).stream())
                 .sorted(Comparator.comparingLong(Backup::takenAtMs)
                         .thenComparing(Backup::name)
                         .reversed())
@@ -88,7 +104,7 @@ public final class EncryptedBackups implements BackupStore {
 
     @Override
     public String place(Backup backup) {
-        return backup.full() ? files.place(backup.cluster(), archive(backup)) : bare.place(backup);
+        return files.place(backup.cluster(), archive(backup));
     }
 
     @Override
@@ -98,17 +114,12 @@ public final class EncryptedBackups implements BackupStore {
 
     @Override
     public BackupContents contents(Backup backup) {
-        return backup.full()
-                ? open(backup, archive -> new BackupContents(backup, archive.manifest(), archive.files()))
-                : bare.contents(backup);
+        return open(backup, archive -> new BackupContents(backup, archive.manifest(), archive.files()));
     }
 
     @Override
     public void snapshot(Backup backup, OutputStream sink) {
-        if (!backup.full()) {
-            bare.snapshot(backup, sink);
-            return;
-        }
+
         open(backup, archive -> {
             archive.snapshot(sink);
             return backup;
@@ -116,7 +127,29 @@ public final class EncryptedBackups implements BackupStore {
     }
 
     @Override
-    public Backup keep(BackupContents contents, SnapshotStore.Content snapshot) {
+    public Backup keep(BackupContents contents, Content snapshot) {
+        var backup = write(contents, snapshot);
+        share(backup.cluster(), backup.recipients());
+        return backup;
+    }
+
+    /** Encrypts the archives that only the worker can decrypt for these keys too. */
+    void share(String cluster, List<String> publicKeys) {
+        for (var backup : publicKeys.isEmpty() ? List.<Backup>of() : list(cluster)) {
+            try {
+                if (backup.onlyForWorker()) {
+                    var old = contents(backup);
+                    var shared = backup.toBuilder().recipients(publicKeys).build();
+                    write(new BackupContents(shared, old.manifest(), old.files()), sink -> snapshot(backup, sink));
+                }
+            } catch (OperatorException e) {
+                LOG.warn("no operator's key decrypts {}: {}", place(backup), e.getMessage());
+            }
+        }
+    }
+
+    /** An archive of the same name is replaced only by one whose snapshot arrived intact. */
+    private Backup write(BackupContents contents, Content snapshot) {
         var cluster = contents.backup().cluster();
         var operators = Stream.concat(contents.backup().recipients().stream(), recipients(cluster).stream());
         var backup = contents.backup().toBuilder()
@@ -126,13 +159,18 @@ public final class EncryptedBackups implements BackupStore {
                 .toList();
         files.write(cluster, archive(backup), file -> {
             var archive = new BackupArchive(backup, all, file);
-            snapshot.writeTo(archive.begin(SealedManifest.opened(contents.manifest(), workerKey), contents.files()));
+            var digested = new DigestedOutput(
+                    archive.begin(SealedManifest.opened(contents.manifest(), workerKey), contents.files()));
+            snapshot.writeTo(digested);
+            OpenArchive.requireIntact(backup, digested, place(backup));
             archive.finish();
         });
         try {
             check(backup);
         } catch (OperatorException unusable) {
-            files.delete(cluster, archive(backup));
+            if (record(cluster, backup.name() + RECORD).isEmpty()) {
+                files.delete(cluster, archive(backup));
+            }
             throw unusable;
         }
         return recorded(backup);
@@ -159,12 +197,7 @@ public final class EncryptedBackups implements BackupStore {
             return archive.backup();
         });
         // The operator wants this backup, so retention must not delete it.
-        return recorded(backup.toBuilder().scheduled(false).build());
-    }
-
-    /** See {@link BareSnapshots#receive}. */
-    public Backup receiveSnapshot(String cluster, String sha256, SnapshotStore.Content content) {
-        return bare.receive(cluster, sha256, content);
+        return recorded(backup.toBuilder().scheduled(false).automatic(false).build());
     }
 
     /** Streams the encrypted archive as it is. This works even if the worker cannot decrypt it. */
@@ -191,12 +224,12 @@ public final class EncryptedBackups implements BackupStore {
 
     @Override
     public void delete(Backup backup) {
-        if (backup.full()) {
-            files.delete(backup.cluster(), backup.name() + RECORD);
-            files.delete(backup.cluster(), archive(backup));
-        } else {
-            bare.delete(backup);
-        }
+        files.delete(backup.cluster(), backup.name() + RECORD);
+        files.delete(backup.cluster(), archive(backup));
+    }
+
+    ArchiveFiles files() {
+        return files;
     }
 
     private Backup recorded(Backup backup) {
@@ -209,6 +242,12 @@ public final class EncryptedBackups implements BackupStore {
         return open(backup.cluster(), backup.name(), archive -> {
             var expected = archive.backup().toBuilder()
                     .scheduled(backup.scheduled())
+                    .automatic(backup.automatic())
+                    // An archive that is being shared has its recipients before its record has them.
+                    .recipients(
+                            backup.onlyForWorker()
+                                    ? List.of()
+                                    : archive.backup().recipients())
                     .verifiedAtMs(backup.verifiedAtMs())
                     .build();
             if (!expected.equals(backup)) {

@@ -42,6 +42,7 @@ record Recipients(EncryptedBackups store, KnownClusters clusters) {
                         .change(manifest.controlPlane().hosts(), current -> current.withRecipients(keys)));
         store.setRecipients(cluster, record.isPresent() ? List.of() : keys);
         record.ifPresent(changed -> clusters.refreshRecipients(cluster, changed));
+        store.share(cluster, keys);
     }
 
     private static HostRecords files(KubeOneCluster manifest, ClusterHosts hosts) {

@@ -21,7 +21,7 @@ record RecipientsFile(ArchiveFiles files, WorkerKey key) {
     private static final String NAME = "recipients.txt";
     private static final int LARGEST = 64 * 1024;
 
-    /** Returns an empty list unless a worker with this key wrote the file. */
+    /** Returns an empty list unless a worker with this key wrote the file. One of a previous key is written again. */
     List<String> read(String cluster) {
         var lines = files.read(cluster, NAME, file -> new String(file.readNBytes(LARGEST), UTF_8))
                 .orElse("")
@@ -32,9 +32,13 @@ record RecipientsFile(ArchiveFiles files, WorkerKey key) {
         }
         var recipients = lines.subList(1, lines.size());
         var found = lines.get(0).getBytes(UTF_8);
-        if (macs(cluster, recipients).stream().noneMatch(mac -> MessageDigest.isEqual(mac.getBytes(UTF_8), found))) {
+        var macs = macs(cluster, recipients);
+        if (macs.stream().noneMatch(mac -> MessageDigest.isEqual(mac.getBytes(UTF_8), found))) {
             LOG.warn("ignoring {}: it was modified, or written with another worker key", files.place(cluster, NAME));
             return List.of();
+        }
+        if (!macs.get(0).equals(lines.get(0))) {
+            write(cluster, recipients);
         }
         return recipients;
     }

@@ -13,7 +13,7 @@ import dev.kubeone.sealing.age.AgeInput;
 import dev.kubeone.sealing.age.AgeOutput;
 import dev.kubeone.steps.backup.MemberSnapshots;
 import dev.kubeone.steps.etcd.EtcdMember;
-import dev.kubeone.steps.snapshots.SnapshotStore.Content;
+import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.workflows.backup.DigestedOutput;
 import dev.kubeone.workflows.backup.Mailbox;
 import dev.kubeone.workflows.backup.Receiver;
@@ -24,12 +24,7 @@ import java.util.List;
 /** The worker's side of the requests that exchange a file with the client. Nothing is sent unencrypted. */
 record Transfers(EncryptedBackups store, Mailbox mailbox) {
 
-    /** @param recipients the client's temporary key, for a bare snapshot */
-    BackupAnswer download(Backup backup, List<String> recipients) {
-        if (!backup.full()) {
-            sendEncrypted(recipients, sink -> store.snapshot(backup, sink));
-            return new BackupAnswer(List.of(backup), List.of(), "", backup.sha256());
-        }
+    BackupAnswer download(Backup backup) {
         var sender = new Sender(mailbox);
         var digested = new DigestedOutput(sender);
         store.send(backup, digested);
@@ -64,11 +59,12 @@ record Transfers(EncryptedBackups store, Mailbox mailbox) {
         return backup;
     }
 
-    Backup receiveSnapshot(BackupRequest request, WorkerKey key) {
+    Backup receiveSnapshot(BackupRequest request, SnapshotImport into, WorkerKey key) {
         var fileKey = fileKey(request, key);
-        return store.receiveSnapshot(
-                request.cluster(),
-                request.name(),
+        return into.run(
+                Backup.ofSnapshot(request.cluster(), Backup.nameOfImported(request.name()), "import")
+                        .sha256(request.name())
+                        .build(),
                 sink -> new AgeInput(new Receiver(mailbox), fileKey).transferTo(sink));
     }
 
@@ -87,7 +83,7 @@ record Transfers(EncryptedBackups store, Mailbox mailbox) {
         }
     }
 
-    private void sendEncrypted(List<String> recipients, Content content) {
+    private void sendEncrypted(List<String> recipients, BackupStore.Content content) {
         var sender = new Sender(mailbox);
         try {
             var encrypted = new AgeOutput(sender, recipients);

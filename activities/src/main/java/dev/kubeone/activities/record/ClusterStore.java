@@ -1,6 +1,6 @@
 package dev.kubeone.activities.record;
 
-import dev.kubeone.activities.snapshots.StoredSnapshots;
+import dev.kubeone.activities.snapshots.ArchiveFiles;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * What the workers of a task queue keep about each cluster, next to its snapshots. The files are encrypted with the worker key,
+ * What the workers of a task queue keep about each cluster, next to its backups. The files are encrypted with the worker key,
  * so that write access to the store is not enough to send a request to other hosts. Every method throws {@code OperatorException}
  * if the store is unavailable, and none waits long for it, because the store may depend on the cluster that needs help.
  */
@@ -36,7 +36,7 @@ public final class ClusterStore {
     private final FileStore store;
     private final WorkerKey key;
 
-    /** For the current key and then each previous one. No cluster can have such a name, so the snapshot store ignores them. */
+    /** For the current key and then each previous one. */
     private final List<String> directories;
 
     /** The files of a cluster. */
@@ -132,7 +132,7 @@ public final class ClusterStore {
     }
 
     private String path(int generation, Kind<?> kind, String cluster) {
-        return directories.get(generation) + StoredSnapshots.safe(cluster) + kind.extension();
+        return directories.get(generation) + ArchiveFiles.safe(cluster) + kind.extension();
     }
 
     private byte[] secret(int generation, Kind<?> kind, String cluster) {

@@ -2,6 +2,7 @@ package dev.kubeone.activities.record;
 
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunRequest;
@@ -11,6 +12,7 @@ import dev.kubeone.model.tracking.LookupAnswer;
 import dev.kubeone.model.tracking.LookupRequest;
 import dev.kubeone.steps.record.ClusterHosts;
 import dev.kubeone.workflows.history.EarlierManifests;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -101,8 +103,16 @@ public final class KnownClusters {
         return own.explained(what, () -> request.apply(own));
     }
 
+    /** Returns the control planes of the cluster's last runs, or none after its reset. */
+    public List<HostConfig> controlPlanes(String cluster) {
+        return findIfAvailable(cluster).controlPlanes().stream().findFirst().orElse(List.of());
+    }
+
     public ClusterHosts hostsOf(KubeOneCluster manifest) {
-        var name = manifest.name();
+        return hostsOf(manifest.name());
+    }
+
+    public ClusterHosts hostsOf(String name) {
         return new ClusterHosts(
                 hosts,
                 name,

@@ -6,6 +6,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.record.Requester;
 import dev.kubeone.model.tracking.KnownCluster;
+import dev.kubeone.steps.backup.BackupRecipients;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.ManifestDigest;
 import dev.kubeone.steps.record.ObservedRecord;
@@ -13,10 +14,16 @@ import dev.kubeone.steps.record.SharedDigest;
 import dev.kubeone.steps.record.Standing;
 import dev.kubeone.steps.record.SupersededManifest;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.snapshots.BackupStore;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Adds what the worker knows about a cluster to the view from which a run is planned. */
-public record RecordInspection(KnownClusters clusters, OpenRuns runs, Secrets secrets) {
+public record RecordInspection(KnownClusters clusters, OpenRuns runs, Secrets secrets, BackupStore backups) {
+    private static final Logger LOG = LoggerFactory.getLogger(RecordInspection.class);
+
     /** Returns the hosts that the worker knows for the cluster, and that the manifest lacks. */
     public FormerHosts formerHosts(KubeOneCluster manifest) {
         return clusters.findIfAvailable(manifest.name()).formerHosts(manifest);
@@ -24,12 +31,32 @@ public record RecordInspection(KnownClusters clusters, OpenRuns runs, Secrets se
 
     /** A schedule whose manifest is not the applied one gets a view in which it fixes nothing. */
     public ClusterView addedTo(ClusterView view, RunKind kind, Requester requester) {
-        var inspected = view.inspecting(standing(view, kind, requester));
+        var standing = standing(view, kind, requester);
+        var inspected = withRecipients(view.inspecting(standing), standing);
         return SupersededManifest.of(inspected)
                         .filter(SupersededManifest::isOutdatedSchedule)
                         .isPresent()
                 ? inspected.fixing(Set.of())
                 : inspected;
+    }
+
+    /** A store that is unavailable must not delay the plan, and stores no backup. */
+    private ClusterView withRecipients(ClusterView view, Standing standing) {
+        var recorded = new ObservedRecord(view)
+                .record()
+                .filter(record -> !record.recipients().isEmpty());
+        if (recorded.isPresent() || !standing.unreadable().isEmpty()) {
+            return view;
+        }
+        var copied = Stream.ofNullable(standing.known().record()).flatMap(copy -> copy.recipients().stream());
+        try {
+            var stored = backups.recipients(view.manifest().name());
+            return view.inspecting(new BackupRecipients(
+                    Stream.concat(copied, stored.stream()).distinct().toList()));
+        } catch (OperatorException e) {
+            LOG.warn("planning without the stored recipients of backups: {}", e.getMessage());
+            return view.inspecting(new BackupRecipients(copied.toList()));
+        }
     }
 
     private Standing standing(ClusterView view, RunKind kind, Requester requester) {

@@ -99,7 +99,9 @@ public record RecordWriter(
     }
 
     private ClusterRecord changed(ClusterRecord current, RecordRequest request, KubeOneCluster manifest) {
-        var record = current;
+        var record = current.recipients().isEmpty()
+                ? current.withRecipients(request.plan().recipients())
+                : current;
         var end = request.end();
         if (request.plan().applies()) {
             var digest = request.plan().digest();

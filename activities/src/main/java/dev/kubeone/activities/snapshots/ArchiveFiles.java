@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The files of backups, stored next to the snapshots as {@code _backups/<cluster>/<file>}. Every method throws {@code
+ * The files of backups, stored as {@code _backups/<cluster>/<file>}. Every method throws {@code
  * OperatorException} if the store is unavailable.
  */
 public record ArchiveFiles(FileStore store) {
-    /** No cluster can have this name, so the snapshot store ignores it. */
+    /** No cluster can have this name, and earlier releases stored snapshots under the cluster's. */
     private static final String DIRECTORY = "_backups/";
 
     /** Workers write concurrently, so only an incomplete file of this age is known to be abandoned. */
-    private static final Duration ABANDONED = Duration.ofDays(1);
+    public static final Duration ABANDONED = Duration.ofDays(1);
 
     public String place(String cluster, String file) {
         return store.place(path(cluster, file));
@@ -59,6 +59,11 @@ public record ArchiveFiles(FileStore store) {
     }
 
     private static String path(String cluster, String file) {
-        return DIRECTORY + StoredSnapshots.safe(cluster) + "/" + StoredSnapshots.safe(file);
+        return DIRECTORY + safe(cluster) + "/" + safe(file);
+    }
+
+    /** Sanitizes a name to prevent path traversal. */
+    public static String safe(String name) {
+        return name.replaceAll("[^A-Za-z0-9._-]", "-").replaceFirst("^\\.", "-");
     }
 }

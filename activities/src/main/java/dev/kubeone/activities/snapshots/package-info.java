@@ -1,4 +1,4 @@
-/** Verified storage of etcd snapshots outside the cluster's hosts. */
+/** The files of backups, outside the cluster's hosts. */
 @NullMarked
 package dev.kubeone.activities.snapshots;
 

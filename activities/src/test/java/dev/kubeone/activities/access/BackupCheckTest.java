@@ -2,8 +2,7 @@ package dev.kubeone.activities.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.activities.snapshots.StoredSnapshots;
-import dev.kubeone.steps.snapshots.BareSnapshots;
+import dev.kubeone.activities.backup.EncryptedBackups;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,14 +16,16 @@ class BackupCheckTest {
 
     @Test
     void anUnusableStoreIsReportedAsUnknown() throws Exception {
-        Files.createFile(directory.resolve("demo"));
+        Files.createFile(
+                Files.createDirectories(directory.resolve("snapshots/_backups")).resolve("demo"));
 
         assertThat(error(Duration.ofMinutes(1))).endsWith("demo is not a directory");
     }
 
     @Test
     void aStoreThatDoesNotRespondIsNotWaitedFor() throws Exception {
-        var pipe = Files.createDirectory(directory.resolve("demo")).resolve("a.json");
+        var pipe = Files.createDirectories(directory.resolve("snapshots/_backups/demo"))
+                .resolve("a.json");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
 
@@ -32,7 +33,7 @@ class BackupCheckTest {
     }
 
     private String error(Duration limit) throws InterruptedException {
-        try (var check = new BackupCheck(new BareSnapshots(StoredSnapshots.in(directory)), "demo")) {
+        try (var check = new BackupCheck(EncryptedBackups.in(directory), "demo")) {
             return check.result(limit).error();
         }
     }

@@ -1,8 +1,9 @@
 package dev.kubeone.activities.snapshots;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kubeone.steps.snapshots.SnapshotStore;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.stores.DirectoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,9 +23,19 @@ class ArchiveDirectoryTest extends BackupStoreContract {
         return new ArchiveFiles(DirectoryStore.ofWorker(directory));
     }
 
-    @Override
-    SnapshotStore snapshots() {
-        return StoredSnapshots.in(directory);
+    @Test
+    void reportsAnUnusableDirectoryWithPathAndAdvice() throws IOException {
+        Files.writeString(directory.resolve("_backups/other"), "a file");
+
+        assertThatThrownBy(() -> files().write("other", "file", sink -> sink.write(1)))
+                .isInstanceOf(OperatorException.class)
+                .hasMessageContaining(directory.resolve("_backups/other").toString())
+                .hasMessageContaining("check the disk and the permissions");
+    }
+
+    @Test
+    void aNameCannotLeadOutOfTheStore() {
+        assertThat(files().place("../../etc", "../x")).doesNotContain("/../").doesNotContain("/etc");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.model.backup.Backup;
@@ -13,12 +14,12 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.Sealer;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.sealing.age.AgeHeader;
+import dev.kubeone.sealing.age.AgeInput;
 import dev.kubeone.sealing.age.AgeKey;
 import dev.kubeone.sealing.age.AgeOutput;
 import dev.kubeone.steps.snapshots.BackupContents;
-import dev.kubeone.steps.snapshots.Snapshot;
-import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.workflows.backup.DigestedOutput;
+import dev.kubeone.workflows.backup.OpenArchive;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,8 +52,6 @@ abstract class BackupStoreContract {
     private Backup backup;
 
     abstract ArchiveFiles files();
-
-    abstract SnapshotStore snapshots();
 
     @BeforeEach
     void aBackupExists() throws IOException {
@@ -123,6 +122,71 @@ abstract class BackupStoreContract {
     }
 
     @Test
+    void theOperatorsKeyOpensTheBackupsAfterARotationOfTheWorkerKey() throws IOException {
+        var old = Files.move(keys.resolve("first/worker-key.json"), keys.resolve("first/worker-key.old.json"));
+        worker("first").migrate();
+        Files.delete(old);
+
+        worker("first").keep(contents("c", sha256(content)), sink -> sink.write(content));
+
+        assertThat(openedByOperator("c")).isEqualTo(content);
+    }
+
+    @Test
+    void anArchiveThatOnlyTheWorkerDecryptsGetsTheKeysOfTheNextBackup() throws IOException {
+        store.setRecipients("demo", List.of());
+        var alone = store.keep(contents("c", sha256(content)), sink -> sink.write(content));
+        var record = read("c.json");
+        assertThat(alone.onlyForWorker()).isTrue();
+
+        store.setRecipients("demo", List.of(OPERATOR.recipient()));
+        store.keep(contents("d", sha256(content)), sink -> sink.write(content));
+
+        assertThat(openedByOperator("c")).isEqualTo(content);
+        assertThat(store.list("demo")).hasSize(3).noneMatch(Backup::onlyForWorker);
+        assertThat(store.contents(store.find("demo", "c")).file(CA_KEY)).isPresent();
+        // A worker that dies between the archive and its record leaves this.
+        change("c.json", any -> record);
+        store.check(store.find("demo", "c"));
+    }
+
+    @Test
+    void aDamagedTransferDoesNotReplaceTheStoredArchive() {
+        assertRefused(
+                () -> store.keep(contents("b", backup.sha256()), sink -> sink.write(flipped(content))),
+                FailureKind.REFUSED_BY_GUARD,
+                "corrupt snapshot");
+
+        store.check(backup);
+    }
+
+    @Test
+    void theUnencryptedSnapshotsOfEarlierReleasesBecomeArchives() throws IOException {
+        plainSnapshot("20260101T000000Z-1a2b3c4d", content);
+        plainSnapshot("20260102T000000Z-1a2b3c4d", flipped(content));
+        files().store().write("demo/notes.db", sink -> sink.write(1));
+
+        store.migrate();
+
+        assertThat(files().store().files("demo/"))
+                .containsOnlyKeys("20260102T000000Z-1a2b3c4d.db", "20260102T000000Z-1a2b3c4d.json", "notes.db");
+        assertThat(openedByOperator("20260101T000000Z-1a2b3c4d")).isEqualTo(content);
+        assertThat(store.list("demo"))
+                .extracting(Backup::name, Backup::kind, Backup::revision)
+                .containsExactly(
+                        tuple("20260101T000000Z-1a2b3c4d", Backup.Kind.SNAPSHOT, 7L), tuple("b", Backup.Kind.FULL, 0L));
+    }
+
+    @Test
+    void aSnapshotThatAnEarlierReleaseStoresLaterIsEncryptedWhenItIsListed() throws IOException {
+        plainSnapshot("imported-0123456789ab", content);
+
+        store.check(store.find("demo", "imported-0123456789ab"));
+
+        assertThat(files().store().files("demo/")).isEmpty();
+    }
+
+    @Test
     void aDamagedImportDoesNotReplaceTheStoredArchive() throws IOException {
         var intact = read(ARCHIVE);
         var notABackup = new ByteArrayOutputStream();
@@ -163,24 +227,38 @@ abstract class BackupStoreContract {
     }
 
     @Test
-    void bareSnapshotsAndBackupsAreListedTogetherAndDeletedSeparately() throws IOException {
-        var bare = new Snapshot("demo", "s", "run", "cp-1", "1.33.4", 2000, content.length, sha256(content), "f", 7, 3);
-        snapshots().keep(bare, sink -> sink.write(content));
+    void aDamagedRecordIsIgnoredAndADeletedBackupStaysDeleted() {
         files().write("demo", "damaged.json", file -> file.write('{'));
         store.verified(backup, 5);
 
-        assertThat(store.list("demo")).extracting(Backup::name).containsExactly("s", "b");
+        assertThat(store.list("demo")).extracting(Backup::name).containsExactly("b");
         assertThat(store.find("demo", "b").verifiedAtMs()).isEqualTo(5);
         store.list("demo").forEach(store::check);
 
         store.delete(backup);
         store.verified(backup, 6);
-        assertThat(snapshots().list("demo")).containsExactly(bare);
+
         assertThat(files().list("demo")).containsExactly("damaged.json", "recipients.txt");
     }
 
+    private void plainSnapshot(String name, byte[] stored) throws IOException {
+        var metadata = """
+                {"cluster":"demo","name":"%s","origin":"run/cluster/SnapshotEtcd","member":"cp-1","version":"1.33.4",
+                "takenAtMs":2000,"bytes":%d,"sha256":"%s","hash":"f","revision":7,"keys":3}""";
+        var json = metadata.formatted(name, content.length, sha256(content));
+        files().store().write("demo/" + name + ".db", sink -> sink.write(stored));
+        files().store().write("demo/" + name + ".json", sink -> sink.write(json.getBytes(UTF_8)));
+    }
+
+    private byte[] openedByOperator(String name) throws IOException {
+        var snapshot = new ByteArrayOutputStream();
+        new OpenArchive(AgeInput.open(new ByteArrayInputStream(read(name + ".tar.age")), List.of(OPERATOR)), name)
+                .snapshot(snapshot);
+        return snapshot.toByteArray();
+    }
+
     private EncryptedBackups worker(String name) {
-        return new EncryptedBackups(files(), snapshots(), WorkerKey.in(keys.resolve(name)));
+        return new EncryptedBackups(files(), WorkerKey.in(keys.resolve(name)));
     }
 
     private static Backup receive(EncryptedBackups into, byte[] archive) throws IOException {

@@ -49,11 +49,6 @@ class S3ArchivesTest extends BackupStoreContract {
         return new ArchiveFiles(store);
     }
 
-    @Override
-    StoredSnapshots snapshots() {
-        return new StoredSnapshots(store);
-    }
-
     @Test
     void aFailedMultipartUploadLeavesTheEarlierFile() {
         var large = new byte[S3Parts.PART + 5];

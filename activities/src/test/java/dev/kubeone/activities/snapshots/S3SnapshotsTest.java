@@ -1,16 +1,24 @@
 package dev.kubeone.activities.snapshots;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
+import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.steps.snapshots.SnapshotStore;
+import dev.kubeone.sealing.WorkerKey;
+import dev.kubeone.steps.snapshots.BackupContents;
+import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.workflows.stores.S3Options;
 import dev.kubeone.workflows.stores.S3Store;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -26,7 +34,13 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
-class S3SnapshotsTest extends SnapshotStoreContract {
+class S3SnapshotsTest {
+
+    private static final byte[] CONTENT = "every secret of the cluster".getBytes(UTF_8);
+
+    /** It needs several parts, with a small last part. */
+    private static final byte[] LARGE = new byte[40_000_001];
+
     private static final AwsCredentialsProvider OURS = who(S3Server.ID, S3Server.SECRET);
 
     @TempDir
@@ -59,32 +73,30 @@ class S3SnapshotsTest extends SnapshotStoreContract {
         line.close();
     }
 
-    @Override
-    SnapshotStore store() {
+    private BackupStore store() {
         return store(S3Server.BUCKET, "", OURS);
     }
 
-    @Override
-    List<String> files(String cluster) {
-        return server.keys(prefix + "/" + cluster + "/").stream()
+    private List<String> files(String cluster) {
+        return server.keys(prefix + "/_backups/" + cluster + "/").stream()
                 .map(key -> key.substring(key.lastIndexOf('/') + 1))
                 .toList();
     }
 
     @Test
     void itsPlaceIsWhereTheObjectIs() throws Exception {
-        store().keep(snapshot("a", digest(CONTENT)), sink -> sink.write(CONTENT));
+        keep(store(), "a", CONTENT);
 
-        assertThat(store().place("demo", "a")).isEqualTo("s3://snapshots/" + prefix + "/demo/a.db");
-        assertThat(server.blobs().blobExists(S3Server.BUCKET, prefix + "/demo/a.db"))
+        assertThat(store().place(store().find("demo", "a")))
+                .isEqualTo("s3://snapshots/" + prefix + "/_backups/demo/a.tar.age");
+        assertThat(server.blobs().blobExists(S3Server.BUCKET, prefix + "/_backups/demo/a.tar.age"))
                 .isTrue();
     }
 
     @Test
     void aPartWhoseConnectionBreaksIsSentAgain() throws Exception {
         line.cutSending(3_000_000, 2);
-        var snapshot = snapshot("a", digest(SnapshotStoreContract::large));
-        store().keep(snapshot, SnapshotStoreContract::large);
+        var snapshot = keep(store(), "a", LARGE);
 
         assertThat(line.cut()).isEqualTo(2);
         assertThat(store().list("demo")).containsExactly(snapshot);
@@ -93,8 +105,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
     @Test
     void readBackResumesAfterABrokenConnection() throws Exception {
         line.cutAnswers(3_000_000, 3);
-        var snapshot = snapshot("a", digest(SnapshotStoreContract::large));
-        store().keep(snapshot, SnapshotStoreContract::large);
+        var snapshot = keep(store(), "a", LARGE);
 
         assertThat(line.cut()).isEqualTo(3);
         assertThat(line.heard()).anyMatch(request -> request.contains("Range: bytes="));
@@ -103,38 +114,33 @@ class S3SnapshotsTest extends SnapshotStoreContract {
 
     @Test
     void repeatedDisconnectsFailAndKeepOldSnapshots() throws Exception {
-        store().keep(snapshot("a", digest(CONTENT)), sink -> sink.write(CONTENT));
+        keep(store(), "a", CONTENT);
         line.cutSending(3_000_000, 1000);
 
-        refusal(
-                        () -> store().keep(
-                                        snapshot("b", digest(SnapshotStoreContract::large)),
-                                        SnapshotStoreContract::large),
-                        FailureKind.RUNTIME)
-                .hasMessageContaining("store the snapshot s3://snapshots/" + prefix + "/demo/b.db")
+        refusal(() -> keep(store(), "b", LARGE), FailureKind.RUNTIME)
+                .hasMessageContaining("store s3://snapshots/" + prefix + "/_backups/demo/b.tar.age")
                 .hasMessageContaining("the connection was lost")
                 .hasMessageContaining("then retry");
-        assertThat(files("demo")).containsExactlyInAnyOrder("a.db", "a.json");
+        assertThat(files("demo")).containsExactlyInAnyOrder("a.tar.age", "a.json");
         assertThat(server.unfinished()).isZero();
     }
 
     /** A worker that is killed during an upload leaves these objects behind. */
     @Test
-    void unfinishedUploadsAndContentsWithoutARecordGoWithTheNextSnapshot() throws Exception {
+    void unfinishedUploadsAreRemovedOnceTheyAreAbandoned() throws Exception {
         var files = new S3Store(options(S3Server.BUCKET, ""), "KUBEONE_SNAPSHOTS", OURS);
         // An Error bypasses the cleanup of a failed write.
         assertThatThrownBy(() -> files.write("demo/b.db", sink -> {
-                    large(sink);
+                    sink.write(LARGE);
                     throw new InternalError("killed");
                 }))
                 .hasMessage("killed");
-        files.write("demo/c.db", sink -> sink.write(CONTENT));
+        files.removeIncomplete("demo/", Instant.now().minus(ArchiveFiles.ABANDONED));
         assertThat(server.unfinished()).isEqualTo(1);
-        assertThat(store().list("demo")).isEmpty();
 
-        store().keep(snapshot("d", digest(CONTENT)), sink -> sink.write(CONTENT));
+        files.removeIncomplete("demo/", Instant.MAX);
+
         assertThat(server.unfinished()).isZero();
-        assertThat(files("demo")).containsExactlyInAnyOrder("d.db", "d.json");
     }
 
     @Test
@@ -155,7 +161,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
         System.setProperty("aws.accessKeyId", S3Server.ID);
         System.setProperty("aws.secretAccessKey", S3Server.SECRET);
         try {
-            assertThat(new StoredSnapshots(new S3Store(options(S3Server.BUCKET, ""), "KUBEONE_SNAPSHOTS")).list("demo"))
+            assertThat(new ArchiveFiles(new S3Store(options(S3Server.BUCKET, ""), "KUBEONE_SNAPSHOTS")).list("demo"))
                     .isEmpty();
         } finally {
             System.clearProperty("aws.accessKeyId");
@@ -181,7 +187,7 @@ class S3SnapshotsTest extends SnapshotStoreContract {
     /** AWS rejects uploads to a bucket with Object Lock retention without it. The server verifies the value. */
     @Test
     void everyUploadHasAContentMd5() throws Exception {
-        store().keep(snapshot("a", digest(SnapshotStoreContract::large)), SnapshotStoreContract::large);
+        keep(store(), "a", LARGE);
 
         assertThat(line.heard().stream().filter(request -> request.startsWith("PUT ")))
                 .hasSizeGreaterThan(2)
@@ -191,8 +197,8 @@ class S3SnapshotsTest extends SnapshotStoreContract {
     @Test
     void requestsEncryptionForEveryObject() throws Exception {
         var store = store(S3Server.BUCKET, "aws:kms:key-of-backups", OURS);
-        store.keep(snapshot("a", digest(CONTENT)), sink -> sink.write(CONTENT));
-        store.keep(snapshot("b", digest(SnapshotStoreContract::large)), SnapshotStoreContract::large);
+        keep(store, "a", CONTENT);
+        keep(store, "b", LARGE);
 
         var writes = line.heard().stream()
                 .filter(request -> request.startsWith("PUT ") || request.startsWith("POST "))
@@ -213,8 +219,16 @@ class S3SnapshotsTest extends SnapshotStoreContract {
                         e -> assertThat(e.failure().kind()).isEqualTo(kind));
     }
 
-    private SnapshotStore store(String bucket, String encryption, AwsCredentialsProvider credentials) {
-        return new StoredSnapshots(new S3Store(options(bucket, encryption), "KUBEONE_SNAPSHOTS", credentials));
+    private BackupStore store(String bucket, String encryption, AwsCredentialsProvider credentials) {
+        return new EncryptedBackups(
+                new ArchiveFiles(new S3Store(options(bucket, encryption), "KUBEONE_SNAPSHOTS", credentials)),
+                WorkerKey.in(folder.resolve("keys")));
+    }
+
+    private static Backup keep(BackupStore store, String name, byte[] content) {
+        var backup =
+                Backup.ofSnapshot("demo", name, "test").bytes(content.length).sha256(Sha256.hex(content));
+        return store.keep(new BackupContents(backup.build(), "", Map.of()), sink -> sink.write(content));
     }
 
     private S3Options options(String bucket, String encryption) {

@@ -39,7 +39,7 @@ final class ApplyCommand extends ConvergeCommand {
 
     @Option(
             names = "--adopt",
-            description = "Adopt a running cluster that KubeOne or kubeadm made. Takes an etcd snapshot and records "
+            description = "Adopt a running cluster that KubeOne or kubeadm made. Takes a backup and records "
                     + "ownership; restarts and changes nothing else.")
     private boolean adopt;
 

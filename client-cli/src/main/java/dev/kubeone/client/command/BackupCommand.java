@@ -49,7 +49,7 @@ final class BackupCommand implements Runnable {
     @Command(
             name = "create",
             description = {
-                "Back up a cluster to the worker's snapshot store.",
+                "Back up a cluster to the worker's store.",
                 "Works during a run and while the API is down. The first backup of a cluster generates your key, "
                         + "unless it exists or --recipient is set."
             },
@@ -73,15 +73,17 @@ final class BackupCommand implements Runnable {
 
     @Command(
             name = "list",
-            description = "List the backups and snapshots of a cluster.",
+            description = "List the backups of a cluster, and the snapshots on its control planes.",
             footer = {"", "Example:", "  kubeone-client backup list prod"})
     int list(
             @Parameters(arity = "0..1", defaultValue = "", paramLabel = "CLUSTER", description = CLUSTER)
                     String cluster,
             @Mixin BackupTarget target,
             @Mixin OutputOption output) {
-        return target.withName(
-                root, cluster, (name, server) -> new BackupDialogue(output.screen(root), server).list(name));
+        return target.withOptionalManifest(
+                root,
+                cluster,
+                (name, manifest, server) -> new BackupDialogue(output.screen(root), server).list(name, manifest));
     }
 
     @Command(
@@ -109,8 +111,7 @@ final class BackupCommand implements Runnable {
             name = "download",
             description = {
                 "Save a backup's encrypted archive on this machine.",
-                "latest selects the newest archive. A bare snapshot is saved only by its name, and unencrypted. "
-                        + "Requires the admin role."
+                "latest selects the newest full backup. Requires the admin role."
             },
             footer = {"", "Example:", "  kubeone-client backup download latest prod.tar.age --cluster prod"})
     int download(

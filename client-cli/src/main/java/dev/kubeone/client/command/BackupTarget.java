@@ -7,6 +7,7 @@ import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.function.ToIntBiFunction;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -32,6 +33,24 @@ final class BackupTarget {
                     ? action.applyAsInt(given, server.at(new Runs(server).siteOf(given)))
                     : action.applyAsInt(read.name(), server.at(read.site()));
         }
+    }
+
+    /** For a command that works without the hosts, and therefore prompts for no host key. The manifest is null with a name. */
+    int withOptionalManifest(RootCommand root, String named, OnCluster action) {
+        var given = name(named);
+        var loaded = given.isEmpty() ? manifest.read(root.console()) : null;
+        try (var server = root.connect(Purpose.WORK)) {
+            if (loaded == null) {
+                return action.run(given, null, server.at(new Runs(server).siteOf(given)));
+            }
+            var sealed = WorkerKeys.sealed(root.withSudoPassword(loaded), "", server, root.console())
+                    .manifest();
+            return action.run(sealed.name(), sealed, server.at(sealed.site()));
+        }
+    }
+
+    interface OnCluster {
+        int run(String cluster, @Nullable KubeOneCluster manifest, Server server);
     }
 
     /** For commands that connect to the hosts. */

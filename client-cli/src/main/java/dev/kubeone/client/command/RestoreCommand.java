@@ -5,12 +5,16 @@ import dev.kubeone.client.backup.SnapshotFile;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.dialogue.RunDialogue;
 import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.run.BackupRequests;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ManifestFile;
+import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.backup.BackupRequest;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,6 +99,12 @@ final class RestoreCommand extends OneOffCommand {
             snapshot.ifPresentOrElse(
                     found -> imports.run(sealed.manifest().name(), found),
                     () -> imports.run(key.archive(file, root().console())));
+        }
+        if (Backup.isNameOnHost(backup)) {
+            root().console().err().println("Copying " + backup + " from its host");
+            new BackupRequests(server)
+                    .send(BackupRequest.of(
+                            BackupRequest.Action.IMPORT_FROM_HOST, sealed.manifest(), backup, List.of()));
         }
         return super.carryOut(dialogue, screen, sealed, server);
     }

@@ -1,5 +1,6 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.client.backup.BackupKeyFile;
 import dev.kubeone.client.dialogue.ReleaseWarnings;
 import dev.kubeone.client.dialogue.RolloutDialogue;
 import dev.kubeone.client.run.Rollout;
@@ -51,7 +52,9 @@ final class RolloutOptions {
                     fleet.name(),
                     fleet.site(),
                     kind,
-                    options,
+                    approval == null
+                            ? options
+                            : BackupKeyFile.of(console, "").offeredIn(options, loaded.clusters().stream()),
                     approval == null,
                     approval != null && approval.approved,
                     console.who(),

@@ -16,12 +16,14 @@ import dev.kubeone.model.backup.BackupRequest.Action;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.sealing.age.AgeKey;
 import dev.kubeone.workflows.backup.BackupArchive;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Creates, lists, verifies, transfers and deletes backups. Each method returns the exit code. */
 public final class BackupDialogue {
@@ -63,7 +65,7 @@ public final class BackupDialogue {
             return;
         }
         if (given.isEmpty() && key.named() && !current.isEmpty()) {
-            if (key.keys().stream().map(AgeKey::recipient).noneMatch(current::contains)) {
+            if (key.recipients().stream().noneMatch(current::contains)) {
                 throw new OperatorException(
                         FailureKind.CREDENTIALS,
                         "check the backup key",
@@ -73,10 +75,9 @@ public final class BackupDialogue {
                                 + key.keys().get(0).recipient());
             }
         } else if (given.isEmpty() && current.isEmpty()) {
-            var generated = key.generateIfMissing();
-            setRecipients(manifest, key.keys().stream().map(AgeKey::recipient).toList());
-            notice((generated ? "Generated the backup key " : "Using the backup key ") + key.path() + ".");
-            notice("Keep a copy away from this machine. If the worker is lost, only this key can decrypt the backups.");
+            key.generateIfMissing();
+            setRecipients(manifest, key.recipients());
+            notice(key.reminder());
         } else if (!given.isEmpty() && !given.equals(current)) {
             setRecipients(manifest, given);
             notice("New backups are encrypted for " + String.join(", ", given) + ".");
@@ -96,20 +97,37 @@ public final class BackupDialogue {
         return verify ? verified(manifest, backup) : answer(created, "location", List.of());
     }
 
-    public int list(String cluster) {
+    /** @param manifest null to ask the hosts that the worker knows */
+    public int list(String cluster, @Nullable KubeOneCluster manifest) {
         var found = requests.list(cluster);
+        var onHosts = requests.send(new BackupRequest(Action.LIST_ON_HOSTS, cluster, "", manifest, List.of(), ""));
+        onHosts.detail().lines().forEach(problem -> notice("warning: " + problem));
+        var stored = found.backups().stream().map(Backup::name).toList();
+        var all = Stream.concat(
+                        found.backups().stream(),
+                        onHosts.backups().stream().filter(each -> !stored.contains(each.name())))
+                .sorted(Comparator.comparingLong(Backup::takenAtMs).reversed())
+                .toList();
         var lines = new ArrayList<>(
-                found.backups().isEmpty()
+                all.isEmpty()
                         ? List.of(cluster
                                 + " has no backups in this worker's store. To take one: kubeone-client backup create")
-                        : BackupText.table(found.backups(), screen.nowMs()));
+                        : BackupText.table(all, screen.nowMs()));
         if (!found.recipients().isEmpty()) {
             lines.addAll(List.of("", "New backups are encrypted for " + String.join(", ", found.recipients()) + "."));
         }
         found.backups().stream()
-                .filter(backup -> backup.full() && backup.recipients().isEmpty())
+                .filter(Backup::onlyForWorker)
                 .forEach(backup -> notice("warning: only the worker's key can decrypt " + backup.name()));
-        screen.answer(new TreeMap<>(Map.of("backups", found.backups(), "recipients", found.recipients())), lines);
+        screen.answer(
+                new TreeMap<>(Map.of(
+                        "backups",
+                        found.backups(),
+                        "hostSnapshots",
+                        onHosts.backups(),
+                        "recipients",
+                        found.recipients())),
+                lines);
         return 0;
     }
 
@@ -126,26 +144,14 @@ public final class BackupDialogue {
     /** @param file "" for a name in the working directory */
     public int download(String cluster, String name, String file) {
         var backup = name.equals(LATEST) ? latestArchive(cluster) : find(cluster, name);
-        if (!backup.full() && file.endsWith(".age")) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
-                    "download the backup",
-                    cluster,
-                    name + " is a bare snapshot and is saved unencrypted, but " + file
-                            + " is the name of an encrypted file",
-                    "name a full backup, or a file such as " + cluster + ".db");
-        }
-        var named = file.isEmpty()
-                ? cluster + "-" + backup.name() + (backup.full() ? BackupArchive.EXTENSION : ".db")
-                : file;
+
+        var named = file.isEmpty() ? cluster + "-" + backup.name() + BackupArchive.EXTENSION : file;
         var target = new BackupDownload.Target(screen.console(), named);
         new BackupDownload(requests).backup(backup, target);
         if (target.standardOutput()) {
             return 0;
         }
-        var hint = backup.full()
-                ? "To check it with your key: kubeone-client backup inspect " + named
-                : "The file is not encrypted, and contains all Secrets.";
+        var hint = "To check it with your key: kubeone-client backup inspect " + named;
         return answer(BackupAnswer.of(backup, named), "file", List.of("Saved " + named + ". " + hint));
     }
 
@@ -199,7 +205,7 @@ public final class BackupDialogue {
                         FailureKind.USAGE,
                         "find the backup",
                         cluster,
-                        "the cluster has no encrypted backup, and a bare snapshot is downloaded only by its name",
+                        "the cluster has no full backup, and a bare snapshot is downloaded only by its name",
                         "create one: kubeone-client backup create " + cluster));
     }
 

@@ -1,5 +1,6 @@
 package dev.kubeone.client.dialogue;
 
+import dev.kubeone.client.backup.BackupKeyFile;
 import dev.kubeone.client.run.ClusterHeldException;
 import dev.kubeone.client.run.RunReference;
 import dev.kubeone.client.run.RunSnapshot;
@@ -17,11 +18,14 @@ import dev.kubeone.model.messages.ApproveRequest;
 import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
+import java.nio.file.Files;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Starts a run that changes a cluster, shows its plan, prompts for approval and follows the run. */
 public final class RunDialogue {
@@ -109,7 +113,19 @@ public final class RunDialogue {
                 approved,
                 planOnly,
                 screen.console().who(),
-                options);
+                planOnly ? options : backupKey().offeredIn(options, Stream.of(file.manifest())));
+    }
+
+    private BackupKeyFile backupKey() {
+        return BackupKeyFile.of(screen.console(), "");
+    }
+
+    /** A plan lists recipients only if the cluster has none yet. */
+    private boolean adoptsBackupKey(Plan plan) {
+        return plan.record() != null
+                && !plan.record().recipients().isEmpty()
+                && Files.exists(backupKey().path())
+                && plan.record().recipients().equals(backupKey().recipients());
     }
 
     /** A reset can take over a cluster that is locked by another run. */
@@ -226,6 +242,9 @@ public final class RunDialogue {
         run.plan().ifPresent(plan -> {
             var unseen = plan.warnings().stream().filter(warned::add).toList();
             screen.say(PlanText.lines(plan.toBuilder().warnings(unseen).build(), screen.ink(), screen.all()));
+            if (adoptsBackupKey(plan) && warned.add(backupKey().reminder())) {
+                screen.console().err().println(backupKey().reminder());
+            }
             follow.planShown(plan);
             if (!plan.nothingToDo()) {
                 Forecast.by(runs.earlier(plan.cluster())).whole(plan).ifPresent(screen::say);

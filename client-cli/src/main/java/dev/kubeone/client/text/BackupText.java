@@ -19,8 +19,8 @@ public final class BackupText {
                 backup.name(),
                 type(backup),
                 Durations.whole(nowMs - backup.takenAtMs()),
-                backup.kubernetesVersion(),
-                Long.toString(backup.revision()),
+                backup.revision() == 0 ? "-" : backup.kubernetesVersion(),
+                backup.revision() == 0 ? "-" : Long.toString(backup.revision()),
                 size(backup.bytes()),
                 UtcTime.text(backup.verifiedAtMs())));
         return table.lines();
@@ -62,7 +62,10 @@ public final class BackupText {
 
     private static String type(Backup backup) {
         if (!backup.full()) {
-            return "snapshot";
+            return backup.origin().equals(Backup.OF_HOST) ? "host" : "snapshot";
+        }
+        if (backup.automatic()) {
+            return "automatic";
         }
         return backup.precedesRestore() ? "pre-restore" : backup.scheduled() ? "scheduled" : "manual";
     }

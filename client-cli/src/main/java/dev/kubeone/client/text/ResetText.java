@@ -26,8 +26,7 @@ final class ResetText {
                         : "The Kubernetes and containerd packages are kept. Use --remove-binaries to remove them.");
         lines.add(
                 "Not deleted: volumes, load balancers and machines at the cloud provider that are not listed above (see");
-        lines.add(
-                "  --remove-volumes and --remove-lb-services); data that pods wrote to other host paths; etcd snapshots");
+        lines.add("  --remove-volumes and --remove-lb-services); data that pods wrote to other host paths; backups");
         lines.add("  stored by the worker.");
         return List.copyOf(lines);
     }

@@ -119,7 +119,11 @@ abstract class CommandCase {
     @TempDir
     Path folder;
 
-    final Map<String, String> environment = new TreeMap<>(Map.of("HOSTNAME", "desk"));
+    final Map<String, String> environment = new TreeMap<>(Map.of(
+            "HOSTNAME",
+            "desk",
+            "XDG_CONFIG_HOME",
+            Path.of("target/config").toAbsolutePath().toString()));
 
     private String typed = "";
     private boolean terminal;

@@ -52,6 +52,7 @@ final class LocalModeIT {
     void useTheProgramThatIsThere() throws IOException {
 
         environment.put("XDG_STATE_HOME", folder.resolve("state").toString());
+        environment.put("XDG_CONFIG_HOME", folder.resolve("config").toString());
         environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
         environment.put("PATH", DevServer.program().getParent().toString());
         environment.put("HOSTNAME", "desk");

@@ -189,6 +189,7 @@ final class OtherHostsIT {
         var environment = Map.of(
                 "KUBEONE_HOSTS", hosts,
                 "XDG_STATE_HOME", folder.resolve("state").toString(),
+                "XDG_CONFIG_HOME", folder.resolve("config").toString(),
                 "XDG_CACHE_HOME", folder.resolve("cache").toString(),
                 "PATH", DevServer.program().getParent().toString(),
                 "HOSTNAME", "desk");

@@ -119,7 +119,7 @@ final class TwentyStartsTest {
                 new BufferedReader(new StringReader("")),
                 false,
                 false,
-                Map.of("HOSTNAME", desk),
+                Map.of("HOSTNAME", desk, "XDG_CONFIG_HOME", folder.toString()),
                 folder,
                 Clock.systemUTC());
         var code = Program.run(new String[] {"start-upgrade", "-y", "--detach"}, console, (flags, purpose) -> server());

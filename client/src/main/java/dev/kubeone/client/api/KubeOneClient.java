@@ -1,5 +1,6 @@
 package dev.kubeone.client.api;
 
+import dev.kubeone.client.backup.BackupKeyFile;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.local.ServerDiscovery;
 import dev.kubeone.client.run.RunReference;
@@ -21,6 +22,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunStatus;
 import java.util.EnumSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Starts and follows runs with the same server, keys and environment variables as {@code kubeone-client}. Failures are
@@ -51,7 +53,10 @@ public final class KubeOneClient implements AutoCloseable {
         CredentialCheck.requireLongLived(loaded);
         loaded.warnings().forEach(warning -> console.err().println("warning: " + warning));
         var sealed = WorkerKeys.sealed(loaded, "", server, console);
-        var options = RunOptions.of(new RunKind.ApplyOptions(EnumSet.allOf(DriftKind.class), false));
+        var options = BackupKeyFile.of(console, "")
+                .offeredIn(
+                        RunOptions.of(new RunKind.ApplyOptions(EnumSet.allOf(DriftKind.class), false)),
+                        Stream.of(sealed.manifest()));
         return runs().start(
                         RunKind.APPLY,
                         new RunRequest(sealed.manifest(), sealed.files(), true, false, console.who(), options));

@@ -5,7 +5,6 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.age.AgeException;
 import dev.kubeone.sealing.age.AgeHeader;
 import dev.kubeone.sealing.age.AgeInput;
-import dev.kubeone.sealing.age.AgeKey;
 import dev.kubeone.workflows.backup.OpenArchive;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -41,7 +40,7 @@ public record ArchiveFile(Path path, BackupKeyFile key) {
     }
 
     List<String> ownRecipients() {
-        return key.keys().stream().map(AgeKey::recipient).toList();
+        return key.recipients();
     }
 
     byte[] fileKey() {

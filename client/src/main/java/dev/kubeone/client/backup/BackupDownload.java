@@ -62,17 +62,9 @@ public final class BackupDownload {
         this.requests = requests;
     }
 
-    /** Saves the encrypted archive of a full backup, or the plain file of a bare snapshot that the user has named. */
+    /** Saves an encrypted archive. */
     public BackupAnswer backup(Backup backup, Target file) {
-        var request = new BackupRequest(
-                Action.DOWNLOAD,
-                backup.cluster(),
-                backup.name(),
-                null,
-                List.of(transit.recipient()),
-                "",
-                !backup.full());
-        return save(request, file, !backup.full());
+        return save(BackupRequest.of(Action.DOWNLOAD, backup.cluster(), backup.name(), List.of()), file, false);
     }
 
     /** Takes a snapshot and saves it as a plain file. Nothing is added to the store. */

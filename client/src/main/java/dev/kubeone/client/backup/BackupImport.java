@@ -31,8 +31,7 @@ public record BackupImport(Server server, ConsoleContext console) {
                 backup.name(),
                 null,
                 archive.ownRecipients(),
-                sealed(archive.fileKey()),
-                false);
+                sealed(archive.fileKey()));
         return new BackupRequests(server).upload(request, archive::copyTo);
     }
 
@@ -40,13 +39,7 @@ public record BackupImport(Server server, ConsoleContext console) {
     public BackupAnswer run(String cluster, SnapshotFile snapshot) {
         var fileKey = AgeHeader.newFileKey();
         var request = new BackupRequest(
-                BackupRequest.Action.IMPORT_SNAPSHOT,
-                cluster,
-                snapshot.sha256(),
-                null,
-                List.of(),
-                sealed(fileKey),
-                false);
+                BackupRequest.Action.IMPORT_SNAPSHOT, cluster, snapshot.sha256(), null, List.of(), sealed(fileKey));
         return new BackupRequests(server).upload(request, sink -> {
             try {
                 var encrypted = new AgeOutput(sink, fileKey);

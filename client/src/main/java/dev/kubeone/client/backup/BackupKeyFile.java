@@ -4,18 +4,22 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.UserDirectory;
+import dev.kubeone.model.backup.BackupKeyOffer;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.sealing.age.AgeKey;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +52,25 @@ public record BackupKeyFile(Path path, boolean named) {
         }
     }
 
+    /** Adds the public keys to a run's options, in case the cluster has none. The default file is generated if it is missing. */
+    public RunOptions offeredIn(RunOptions options, Stream<KubeOneCluster> manifests) {
+        if (manifests.noneMatch(manifest -> manifest.backupRecipients().isEmpty())) {
+            return options;
+        }
+        generateIfMissing();
+        return options.and(new BackupKeyOffer(recipients()));
+    }
+
+    public List<String> recipients() {
+        return keys().stream().map(AgeKey::recipient).toList();
+    }
+
+    /** Returns what the operator must know once a cluster's backups depend on this file. */
+    public String reminder() {
+        return "Backups are encrypted for the key " + path
+                + ". Keep a copy away from this machine: if the worker is lost, only this key can decrypt them.";
+    }
+
     /** Generates the default file if it does not exist, and returns whether it did. A key is never overwritten. */
     public boolean generateIfMissing() {
         if (named || Files.exists(path)) {
@@ -55,9 +78,18 @@ public record BackupKeyFile(Path path, boolean named) {
         }
         UserDirectory.made(Objects.requireNonNull(path.getParent(), "the default key file is in a directory"));
         try {
-            Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(path, AgeKey.generate().file(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            // With a link, a command that runs at the same time finds the whole key or none. A temporary file has mode
+            // 0600.
+            var draft = Files.createTempFile(path.getParent(), ".", ".key");
+            try {
+                Files.writeString(draft, AgeKey.generate().file(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+                Files.createLink(path, draft);
+            } finally {
+                Files.delete(draft);
+            }
             return true;
+        } catch (FileAlreadyExistsException byAnotherCommand) {
+            return false;
         } catch (IOException e) {
             throw new OperatorException(
                     new Failure(
@@ -65,7 +97,7 @@ public record BackupKeyFile(Path path, boolean named) {
                             "create the backup key",
                             path.toString(),
                             FileFault.why(e),
-                            "generate one with age-keygen, and pass its public key with --recipient"),
+                            "generate one with age-keygen, and list its public key under backupRecipients in the manifest"),
                     e);
         }
     }

@@ -16,7 +16,7 @@ final class Adopt extends Scenario {
     void run() throws IOException {
         var before = processes();
         try (var probe = new ApiProbe(hosts, 5)) {
-            assertThat(apply("--adopt")).contains("take a snapshot of etcd", "record ownership");
+            assertThat(apply("--adopt")).contains("back up the cluster", "record ownership");
             assertThat(probe.failed()).isEmpty();
         }
         assertThat(processes()).hasSizeGreaterThan(15).containsAll(before);

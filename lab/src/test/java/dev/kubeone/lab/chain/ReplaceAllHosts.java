@@ -45,12 +45,9 @@ final class ReplaceAllHosts extends Scenario {
                 .as("the nodes of evicted pods")
                 .hasSize(3)
                 .noneMatch(event -> old.stream().anyMatch(event::endsWith));
-        // The run's snapshot is not encrypted, and later scenarios search the worker's state for plain text.
-        var snapshot = invariants.backups().get(0);
-        assertThat(snapshot.path("kind").asText()).isEqualTo("SNAPSHOT");
-        assertThat(snapshot.path("member").asText()).isIn(oldControlPlanes);
-        lab.client("backup", "delete", snapshot.path("name").asText(), "--cluster", cluster.name(), "-y")
-                .mustSucceed();
+        var backup = invariants.backups().get(0);
+        assertThat(backup.path("automatic").asBoolean()).isTrue();
+        assertThat(backup.path("member").asText()).isIn(oldControlPlanes);
         assertThat(old).flatMap(new HostScan(hosts)::findings).isEmpty();
         old.forEach(host -> hosts.lab("host", "down", host));
     }

@@ -1,9 +1,8 @@
 package dev.kubeone.lab.chain;
 
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.lab.LabHosts;
 import dev.kubeone.lab.Program;
-import dev.kubeone.steps.snapshots.Snapshot;
+import java.nio.file.Path;
 import java.util.Map;
 
 /** Verifies an etcd snapshot by restoring it into a temporary etcd and comparing the key count with the cluster's. */
@@ -17,9 +16,8 @@ final class ScratchEtcd {
     /**
      * Restores the snapshot into a temporary etcd on the first control plane node, and counts the keys.
      */
-    long restoredKeys(StoredSnapshots snapshots, String cluster, Snapshot snapshot) {
-        var file = snapshots.place(cluster, snapshot.name());
-        Program.run(Map.of(), "docker", "cp", file, hosts.controlPlane(1) + ":/var/tmp/restore.db")
+    long restoredKeys(Path file) {
+        Program.run(Map.of(), "docker", "cp", file.toString(), hosts.controlPlane(1) + ":/var/tmp/restore.db")
                 .mustSucceed();
         return number(hosts.onHost(hosts.controlPlane(1), """
                 image=$(sed -n 's/^ *image: //p' /etc/kubernetes/manifests/etcd.yaml)
@@ -37,13 +35,13 @@ final class ScratchEtcd {
     }
 
     /** Returns the number of keys that the cluster had at the snapshot's revision. The API server compacts it after five minutes. */
-    long liveKeysAt(Snapshot snapshot, String host) {
+    long liveKeysAt(long revision, String host) {
         return number(hosts.onHost(host, """
                 pki=/etc/kubernetes/pki/etcd
                 curl -fsS --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key \
                   -d '{"key":"AA==","range_end":"AA==","count_only":true,"revision":"%d"}' https://127.0.0.1:2379/v3/kv/range |
                   jq -r .count
-                """.formatted(snapshot.revision())));
+                """.formatted(revision)));
     }
 
     /** Parses the only numeric line. Other lines are warnings from the tools. */

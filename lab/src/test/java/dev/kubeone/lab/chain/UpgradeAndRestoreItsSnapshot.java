@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.UpgradedCluster;
 
-/** Upgrades every system, and restores the bare snapshot that the upgrade took of the previous release. */
+/** Upgrades every system, and restores the backup that the upgrade took of the previous release. */
 final class UpgradeAndRestoreItsSnapshot extends Scenario {
     @Override
     void run() {

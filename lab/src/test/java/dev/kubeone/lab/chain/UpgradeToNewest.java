@@ -2,7 +2,6 @@ package dev.kubeone.lab.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.lab.ApiProbe;
 import dev.kubeone.lab.Program;
 import dev.kubeone.lab.UpgradedCluster;
@@ -69,15 +68,16 @@ final class UpgradeToNewest extends Scenario {
             onFirst(IMAGES + "tag --local " + ETCD + " " + SAVED + " && " + IMAGES
                     + "tag --local --force registry.k8s.io/pause:3.10.1 " + ETCD);
             UpgradedCluster.awaitStep(hosts, client, controlPlane(1), "KubeadmUpgradeApply");
-            var snapshots = StoredSnapshots.in(file("state/snapshots"));
-            var snapshot = snapshots.list(cluster.name()).get(0);
+            var backup = invariants.backups().get(0);
             var etcd = new ScratchEtcd(hosts);
-            var keys = etcd.liveKeysAt(snapshot, controlPlane(3));
+            var keys = etcd.liveKeysAt(backup.path("revision").asLong(), controlPlane(3));
 
             assertThat(finish(client).mustExit(PARKED).output())
                     .contains("was rolled back to the previous one (API server " + Chain.CURRENT
                             + "), which is responding");
-            assertThat(etcd.restoredKeys(snapshots, cluster.name(), snapshot)).isEqualTo(keys);
+            shell("age -d -i person/config/kubeone/backup.key state/snapshots/_backups/" + cluster.name() + "/"
+                    + backup.path("name").asText() + ".tar.age | tar -x snapshot.db");
+            assertThat(etcd.restoredKeys(file("snapshot.db"))).isEqualTo(keys);
         }
         for (var host : cluster.controlPlanes) {
             assertThat(hosts.onHost(host, "grep image: " + API_SERVER + "; curl -s http://127.0.0.1:2381/health"))

@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param name unique within the cluster and chronologically sortable, such as "20261123T063000Z-1a2b3c4d"
  * @param origin the run and step, or the request, that took it
- * @param scheduled whether a schedule took it; retention deletes only these
+ * @param scheduled whether a schedule took it; its retention deletes only these
+ * @param automatic whether a run took it as a precaution; later runs delete only these
  * @param member the control plane that it was taken from
  * @param kubernetesVersion the API server version, without a leading v
  * @param etcdVersion such as "3.5.21"
@@ -31,6 +32,7 @@ public record Backup(
         Kind kind,
         String origin,
         boolean scheduled,
+        boolean automatic,
         long takenAtMs,
         String member,
         String kubernetesVersion,
@@ -52,11 +54,14 @@ public record Backup(
     /** The end of the step ID, and so of the origin, of the backup that a restore takes first. */
     public static final String BEFORE_RESTORE = "/before-restore";
 
+    /** The origin of a snapshot that a control plane has taken by itself. */
+    public static final String OF_HOST = "host";
+
     /** What a backup contains. */
     public enum Kind {
-        /** An encrypted archive with everything needed to rebuild the cluster. */
+        /** Everything needed to rebuild the cluster. */
         FULL,
-        /** Only an etcd snapshot, such as the one that precedes an upgrade. */
+        /** Only an etcd snapshot, from etcdctl, a host or an earlier release. */
         SNAPSHOT
     }
 
@@ -73,6 +78,37 @@ public record Backup(
     /** Returns the name of a snapshot that another tool has taken. */
     public static String nameOfImported(String sha256) {
         return "imported-%.12s".formatted(sha256);
+    }
+
+    /** Returns the name of a snapshot that a control plane keeps. */
+    public static String nameOnHost(String host, String time) {
+        return host.replaceAll("[^A-Za-z0-9.-]", "-") + "-" + time;
+    }
+
+    public static boolean isNameOnHost(String name) {
+        return name.matches(".+-\\d{8}T\\d{6}Z");
+    }
+
+    /** Returns a builder for a bare snapshot. */
+    public static BackupBuilder ofSnapshot(String cluster, String name, String origin) {
+        return BackupBuilder.builder()
+                .cluster(cluster)
+                .name(name)
+                .kind(Kind.SNAPSHOT)
+                .origin(origin)
+                .member("")
+                .kubernetesVersion("")
+                .etcdVersion("")
+                .endpoint("")
+                .caHash("")
+                .hash("")
+                .sha256("")
+                .encryptionConfig("");
+    }
+
+    /** Whether the archive would be lost with the worker's key. */
+    public boolean onlyForWorker() {
+        return recipients.isEmpty();
     }
 
     /** Whether restoring this backup undoes a restore. */

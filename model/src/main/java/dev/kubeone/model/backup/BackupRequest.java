@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param name the backup, or "" if the action has none; for LIST, "latest" lists only what that name may select
  * @param manifest null unless the action connects to hosts
  * @param recipients age public keys: the operators' for SET_RECIPIENTS and IMPORT, or a temporary one that protects a
- *     bare snapshot in transit
+ *     SNAPSHOT in transit
  * @param sealedFileKey for IMPORT and IMPORT_SNAPSHOT, the key of that one file, sealed for the worker
- * @param unencrypted for DOWNLOAD, whether the user has named a bare snapshot, which the client saves unencrypted
  */
 public record BackupRequest(
         Action action,
@@ -20,8 +19,7 @@ public record BackupRequest(
         String name,
         @Nullable KubeOneCluster manifest,
         List<String> recipients,
-        String sealedFileKey,
-        boolean unencrypted) {
+        String sealedFileKey) {
 
     /** The encryption context of {@link #sealedFileKey}. */
     public static final String FILE_KEY = "the key of a backup archive";
@@ -29,6 +27,9 @@ public record BackupRequest(
     /** What to do. */
     public enum Action {
         LIST("list the backups", false),
+        /** Without a manifest, the hosts are those that the worker knows. */
+        LIST_ON_HOSTS("list the snapshots on the hosts", false),
+        IMPORT_FROM_HOST("copy the snapshot from its host", false),
         SET_RECIPIENTS("set the recipients of backups", false),
         CREATE("create a backup", false),
         VERIFY("verify the backup", false),
@@ -63,10 +64,10 @@ public record BackupRequest(
     }
 
     public static BackupRequest of(Action action, String cluster, String name, List<String> recipients) {
-        return new BackupRequest(action, cluster, name, null, recipients, "", false);
+        return new BackupRequest(action, cluster, name, null, recipients, "");
     }
 
     public static BackupRequest of(Action action, KubeOneCluster manifest, String name, List<String> recipients) {
-        return new BackupRequest(action, manifest.name(), name, manifest, recipients, "", false);
+        return new BackupRequest(action, manifest.name(), name, manifest, recipients, "");
     }
 }

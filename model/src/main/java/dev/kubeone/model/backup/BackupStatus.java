@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How recent a cluster's full backups are. Times are when a backup was taken, in epoch milliseconds, or 0 if there is
+ * How recent the full backups are that an operator's key decrypts. Times are when a backup was taken, in epoch milliseconds, or 0 if there is
  * none.
  *
  * @param error why the store could not be checked, or ""
@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 public record BackupStatus(long latestTakenAtMs, long verifiedTakenAtMs, String error) {
 
     public static BackupStatus of(List<Backup> backups) {
-        var full = backups.stream().filter(Backup::full).toList();
+        var full = backups.stream()
+                .filter(backup -> backup.full() && !backup.onlyForWorker())
+                .toList();
         return new BackupStatus(
                 newest(full.stream()), newest(full.stream().filter(backup -> backup.verifiedAtMs() > 0)), "");
     }

@@ -2,6 +2,7 @@ package dev.kubeone.model.messages;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.PlannedStep;
+import java.util.Collections;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,9 @@ public record ObjectSource(KubeOneCluster manifest, FileBundle files) {
     /** The input that marks steps whose objects depend on the provider's credentials or configuration. */
     public static final String CLOUD = "CLOUD";
 
+    /** The input that marks steps which archive the manifest with all its files. */
+    public static final String PROJECT = "PROJECT";
+
     public ObjectSource {
         files = files == null ? FileBundle.EMPTY : files;
     }
@@ -32,6 +36,10 @@ public record ObjectSource(KubeOneCluster manifest, FileBundle files) {
      * Returns only what the step needs, because every input is stored in the history. Returns null if it needs nothing.
      */
     public static @Nullable ObjectSource of(PlannedStep step, KubeOneCluster manifest, @Nullable FileBundle files) {
+        if (step.inputs().containsKey(PROJECT)) {
+            return new ObjectSource(
+                    manifest, files == null ? FileBundle.EMPTY : files.withCredentials(Collections.emptyMap()));
+        }
         if (!step.inputs().containsKey(OBJECTS)) {
             return null;
         }

@@ -55,6 +55,11 @@ public record ClusterRecord(
         return copies.max(Comparator.comparingLong(ClusterRecord::serial));
     }
 
+    /** Whether its install has begun, and no run has succeeded yet. */
+    public boolean beingInstalled() {
+        return createdAtMs != 0 && hosts.isEmpty();
+    }
+
     public Optional<Application> lastApplied() {
         return applied.stream().findFirst();
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param unmarked the display names of the reachable hosts that lack the ID
  * @param applies whether the run's manifest becomes the applied one
  * @param outdated whether the run has something to record even if it has no steps
- * @param recipients those of the backup from which a restore rebuilds the cluster
+ * @param recipients those for a record that has none
  */
 @RecordBuilder
 public record RecordPlan(

@@ -58,6 +58,28 @@ class ScheduledBackupTest {
                 .containsExactly("6", "5");
     }
 
+    @Test
+    void aBackupThatOnlyTheWorkerDecryptsDisplacesOnlyItsLikeAndDoesNotCount() {
+        assertThat(expired(1, 0, ofWorker(9), ofWorker(8), at(7), verified(6), at(5)))
+                .containsExactly("8");
+        assertThat(expired(2, 0, at(9), ofWorker(8), at(7), at(6))).containsExactly("6");
+        assertThat(BackupStatus.of(List.of(ofWorker(9), verified(7)))).isEqualTo(new BackupStatus(7000, 7000, ""));
+    }
+
+    @Test
+    void automaticAndScheduledBackupsDoNotDisplaceEachOther() {
+        assertThat(expired(1, 0, automatic(9), at(8), automatic(7), at(6))).containsExactly("7");
+        assertThat(expired(1, 0, at(8), automatic(7), at(6), automatic(5))).containsExactly("6");
+    }
+
+    private static Backup ofWorker(int second) {
+        return verified(second).toBuilder().recipients(List.of()).build();
+    }
+
+    private static Backup automatic(int second) {
+        return at(second).toBuilder().scheduled(false).automatic(true).build();
+    }
+
     private static Backup of(int second, String uid, long revision) {
         return verified(second).toBuilder().clusterUid(uid).revision(revision).build();
     }
@@ -79,6 +101,7 @@ class ScheduledBackupTest {
                 .kind(Backup.Kind.FULL)
                 .scheduled(true)
                 .caHash("ca")
+                .recipients(List.of("age1operator"))
                 .takenAtMs(second * 1000L)
                 .build();
     }

@@ -22,15 +22,18 @@ import java.util.function.Function;
 /** Takes a snapshot and the keys from one control plane, and streams them into the store. */
 public final class BackupTaker {
 
-    private static final DateTimeFormatter NAME =
+    static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
     private final Function<HostConfig, HostSession> sessions;
     private final BackupStore store;
     private final Consumer<String> progress;
 
-    /** @param origin the same for all attempts, so that a retry finds the backup of an attempt that succeeded */
-    public record Order(String cluster, String origin, boolean scheduled) {}
+    /**
+     * @param origin the same for all attempts, so that a retry finds the backup of an attempt that succeeded
+     * @param recipients used if the cluster's record has none
+     */
+    public record Order(String cluster, String origin, boolean scheduled, boolean automatic, List<String> recipients) {}
 
     public BackupTaker(Function<HostConfig, HostSession> sessions, BackupStore store, Consumer<String> progress) {
         this.sessions = sessions;
@@ -59,6 +62,7 @@ public final class BackupTaker {
                 .kind(Backup.Kind.FULL)
                 .origin(order.origin())
                 .scheduled(order.scheduled())
+                .automatic(order.automatic())
                 .takenAtMs(snapshot.takenAt().toEpochMilli())
                 .member(snapshot.host().displayName())
                 .kubernetesVersion(state.kubernetesVersion())
@@ -67,7 +71,9 @@ public final class BackupTaker {
                 .caHash(state.caHash())
                 .clusterUid(state.clusterUid())
                 .clusterId(record.map(ClusterRecord::id).orElse(""))
-                .recipients(record.map(ClusterRecord::recipients).orElse(List.of()))
+                .recipients(record.map(ClusterRecord::recipients)
+                        .filter(keys -> !keys.isEmpty())
+                        .orElse(order.recipients()))
                 .revision(file.revision())
                 .keys(file.keys())
                 .hash(file.hash())
@@ -82,6 +88,6 @@ public final class BackupTaker {
 
     private static String name(Order order, Instant takenAt) {
         var suffix = UUID.nameUUIDFromBytes(order.origin().getBytes(UTF_8)).toString();
-        return NAME.format(takenAt) + "-" + suffix.substring(0, 8);
+        return TIME.format(takenAt) + "-" + suffix.substring(0, 8);
     }
 }

@@ -48,19 +48,13 @@ public final class BackupVerifier {
     public String verify(Backup backup, List<HostConfig> controlPlanes) {
         try {
             var found = onAnyHost(backup, controlPlanes);
-            record(backup, Instant.now().toEpochMilli());
+            store.verified(backup, Instant.now().toEpochMilli());
             return found;
         } catch (OperatorException e) {
             if (e.failure().kind() == FailureKind.REFUSED_BY_GUARD) {
-                record(backup, 0);
+                store.verified(backup, 0);
             }
             throw e;
-        }
-    }
-
-    private void record(Backup backup, long atMs) {
-        if (backup.full()) {
-            store.verified(backup, atMs);
         }
     }
 

@@ -131,7 +131,7 @@ public final class MemberSnapshots {
         var name = "backup-" + UUID.randomUUID();
         var now = Instant.now();
         progress.accept("taking a snapshot on " + host.displayName());
-        var file = member.takeWithoutQuorum(name);
+        var file = member.take(name);
         try {
             if (file.revision() <= 0 || file.keys() <= 0) {
                 throw new OperatorException(

@@ -36,20 +36,12 @@ public final class EtcdMember {
     public record Taken(long bytes, String sha256, String hash, long revision, long keys) {}
 
     /**
-     * Takes a snapshot into a file on the host that only root may read.
+     * Takes a snapshot into a file on the host that only root may read. The member needs no quorum.
      *
      * @throws OperatorException if the member is not healthy, or etcdutl does not accept the file
      */
     public Taken take(String name) {
-        return take(Map.of("NAME", name));
-    }
-
-    /** Like {@link #take(String)}, but accepts a member that has no quorum. */
-    public Taken takeWithoutQuorum(String name) {
-        return take(Map.of("NAME", name, "WITHOUT_QUORUM", "true"));
-    }
-
-    private Taken take(Map<String, String> inputs) {
+        var inputs = Map.of("NAME", name, "WITHOUT_QUORUM", "true");
         var script = Script.file("etcd/take-snapshot.sh")
                 .with("etcd/etcd.sh", "packages/pull.sh", "etcd/snapshot-tool.sh")
                 .text();

@@ -4,6 +4,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.addons.DeployMetricsServer;
+import dev.kubeone.steps.backup.SnapshotEtcd;
 import dev.kubeone.steps.hooks.DrainHooks;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.adopt.AdoptOperation;
@@ -57,7 +58,7 @@ public final class Operations {
 
     /** Returns {@link #steps}, and those that appear only in plans of older versions. */
     public static Stream<Step<?>> known() {
-        return Stream.concat(steps(), Stream.of(new DeployMetricsServer()));
+        return Stream.concat(steps(), Stream.of(new DeployMetricsServer(), new SnapshotEtcd()));
     }
 
     /** @throws OperatorException of kind USAGE if the step is unknown because a different version created the plan */

@@ -4,6 +4,8 @@ import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.record.RecordPlan;
 import dev.kubeone.model.record.RecordPlanBuilder;
 import dev.kubeone.steps.adoption.Ownership;
+import dev.kubeone.steps.backup.BackupRecipients;
+import dev.kubeone.steps.backup.TakeBackup;
 import dev.kubeone.steps.operation.Outline;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
@@ -66,8 +68,21 @@ final class RecordPlanner {
                                 ? !standing.known().reset()
                                 : standing.kind().appliesManifest()
                                         && (!unmarked.isEmpty() || !isCurrent(controlPlanes, applies)))
-                .recipients(rebuiltFrom.map(Backup::recipients).orElse(List.of()))
+                .recipients(recipients(outline))
                 .build();
+    }
+
+    /** A key is adopted only by the run that first needs one. */
+    private List<String> recipients(Outline outline) {
+        var backup = new TakeBackup().name();
+        var needed = outline.stages().stream()
+                .flatMap(stage -> stage.lanes().stream())
+                .flatMap(lane -> lane.steps().stream())
+                .anyMatch(step -> step.name().equals(backup));
+        if (observed.record().filter(record -> !record.recipients().isEmpty()).isPresent()) {
+            return List.of();
+        }
+        return rebuiltFrom.map(Backup::recipients).orElseGet(() -> needed ? BackupRecipients.of(view) : List.of());
     }
 
     /** A superseded manifest that is applied only in part stays superseded, or the next run could delete the rest unnoticed. */

@@ -45,7 +45,7 @@ public final class RestoreLoss implements Guard {
         }
         if (RestorePoint.inPlace(view).isEmpty()) {
             warnings.add("the old control planes must stay off, because they have the same CA");
-            if (!backup.endpoint().equals(BackupSource.of(view.manifest()).endpoint()) && backup.full()) {
+            if (otherEndpoint(view, backup)) {
                 warnings.add("the API endpoint was " + backup.endpoint()
                         + "; kubeconfigs and machines that use it must be replaced");
             }
@@ -66,8 +66,7 @@ public final class RestoreLoss implements Guard {
                 .sorted()
                 .forEach(name -> warnings.add("the etcd member " + name
                         + " is not restored or stopped; keep its host off until it is reset"));
-        if (backup.full()
-                && !backup.endpoint().equals(BackupSource.of(view.manifest()).endpoint())) {
+        if (otherEndpoint(view, backup)) {
             warnings.add("the API endpoint was " + backup.endpoint()
                     + "; kube-proxy and joining nodes keep the current one");
         }
@@ -79,6 +78,10 @@ public final class RestoreLoss implements Guard {
             }
         }
         return warnings;
+    }
+
+    private static boolean otherEndpoint(ClusterView view, Backup backup) {
+        return !List.of("", BackupSource.endpoint(view.manifest())).contains(backup.endpoint());
     }
 
     private static Optional<String> keptVersion(ClusterView view, Backup backup) {

@@ -3,11 +3,12 @@ package dev.kubeone.steps.snapshots;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 
 /**
- * A cluster's encrypted backups and its bare snapshots. Memory use does not depend on the size of a snapshot.
+ * A cluster's encrypted backups. Memory use does not depend on the size of a snapshot.
  *
  * <p>Every method throws {@link OperatorException} if the store is unavailable. Methods that read an archive throw it
  * with the kind CREDENTIALS if the worker's key cannot decrypt the archive, and REFUSED_BY_GUARD if the archive is
@@ -18,12 +19,16 @@ public interface BackupStore {
     /** The name that selects the newest backup. */
     String LATEST = "latest";
 
-    /** Returns the clusters that may have full backups. */
-    default List<String> clusters() {
-        return List.of();
+    /** The source of a snapshot's content. */
+    @FunctionalInterface
+    interface Content {
+        void writeTo(OutputStream sink) throws IOException;
     }
 
-    /** Returns the backups and bare snapshots of a cluster, newest first. */
+    /** Returns the clusters that may have backups. */
+    List<String> clusters();
+
+    /** Returns the backups of a cluster, newest first. */
     List<Backup> list(String cluster);
 
     /**
@@ -57,16 +62,16 @@ public interface BackupStore {
 
     /**
      * Encrypts a backup for the worker, its own recipients and the {@link #recipients}, stores it, and checks it by reading it back. It is
-     * listed only after that.
+     * listed only after that. Its recipients then also get the earlier backups that only the worker could decrypt.
      *
      * @return the metadata as stored
      */
-    Backup keep(BackupContents contents, SnapshotStore.Content snapshot);
+    Backup keep(BackupContents contents, Content snapshot);
 
     /** Returns the operators' public keys that were set for a cluster without a record, until a run moves them into one. */
     List<String> recipients(String cluster);
 
-    /** Records {@link Backup#verifiedAtMs} of a full backup. */
+    /** Records {@link Backup#verifiedAtMs}. */
     void verified(Backup backup, long atMs);
 
     void delete(Backup backup);

@@ -1,6 +1,7 @@
 package dev.kubeone.steps.snapshots;
 
 import dev.kubeone.catalog.releases.KubernetesVersion;
+import dev.kubeone.model.backup.BackupBuilder;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
  * @param takenAtMs the last renewal of a Lease, which happens every two seconds; a file's own time changes when it is copied
  * @param version that of the oldest API server
  */
-record ForeignSnapshot(long takenAtMs, String version, long revision, long keys, long bytes) {
+public record ForeignSnapshot(long takenAtMs, String version, long revision, long keys, long bytes) {
     private static final String LEASES = "leases/";
     private static final String API_SERVERS = "pods/kube-system/kube-apiserver-";
     private static final Pattern TAG = Pattern.compile(":v(\\d+\\.\\d+\\.\\d+)");
@@ -32,7 +33,7 @@ record ForeignSnapshot(long takenAtMs, String version, long revision, long keys,
      *
      * @throws OperatorException of kind REFUSED_BY_GUARD if it is not a readable snapshot of a kubeadm cluster
      */
-    static ForeignSnapshot copy(SnapshotStore.Content content, OutputStream sink) throws IOException {
+    public static ForeignSnapshot copy(BackupStore.Content content, OutputStream sink) throws IOException {
         var bytes = new AtomicLong();
         try {
             var found = CurrentObjects.withRevision(
@@ -55,7 +56,7 @@ record ForeignSnapshot(long takenAtMs, String version, long revision, long keys,
     }
 
     /** Returns the size. */
-    private static long copy(SnapshotStore.Content content, OutputStream sink, OutputStream parser) {
+    private static long copy(BackupStore.Content content, OutputStream sink, OutputStream parser) {
         var both = new OutputStream() {
             long size;
 
@@ -104,8 +105,13 @@ record ForeignSnapshot(long takenAtMs, String version, long revision, long keys,
                 .toString();
     }
 
-    Snapshot as(String cluster, String name, String sha256) {
-        return new Snapshot(cluster, name, "import", "", version, takenAtMs, bytes, sha256, "", revision, keys);
+    /** Adds what was found to the metadata. */
+    public BackupBuilder addedTo(BackupBuilder backup) {
+        return backup.kubernetesVersion(version)
+                .takenAtMs(takenAtMs)
+                .bytes(bytes)
+                .revision(revision)
+                .keys(keys);
     }
 
     private static OperatorException refused(String why) {

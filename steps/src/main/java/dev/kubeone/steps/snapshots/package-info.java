@@ -1,4 +1,4 @@
-/** Metadata and storage of etcd snapshots. */
+/** The store of backups, and the objects in etcd snapshots. */
 @NullMarked
 package dev.kubeone.steps.snapshots;
 

@@ -14,7 +14,6 @@ import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.snapshots.BackupStore;
-import dev.kubeone.steps.snapshots.SnapshotStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,10 +69,6 @@ public final class StepContext {
     /** Observes a host, and returns what keeps it from working as a node. */
     public List<Fault> faults(HostConfig host) {
         return faults.apply(host);
-    }
-
-    public SnapshotStore snapshots() {
-        return services.snapshots();
     }
 
     public BackupStore backups() {

@@ -95,7 +95,7 @@ class AdoptionPlanTest {
                         .steps()
                         .map(PlannedStep::name)
                         .distinct())
-                .startsWith("SaveControlPlane", "SnapshotEtcd");
+                .startsWith("SaveControlPlane", "TakeBackup");
     }
 
     @Test
@@ -116,7 +116,7 @@ class AdoptionPlanTest {
                         .flatMap(lane -> lane.steps().stream())
                         .collect(Collectors.groupingBy(PlannedStep::name, Collectors.counting())))
                 .containsExactly(
-                        Map.of("SnapshotEtcd", 1L), Map.of("InheritSettings", 4L), Map.of("RecordOwnership", 4L));
+                        Map.of("TakeBackup", 1L), Map.of("InheritSettings", 4L), Map.of("RecordOwnership", 4L));
         assertThat(plan.steps()).noneMatch(PlannedStep::mayInterrupt);
     }
 
@@ -135,7 +135,7 @@ class AdoptionPlanTest {
                         .steps()
                         .map(PlannedStep::name)
                         .distinct())
-                .startsWith("SnapshotEtcd", "InheritSettings", "RecordOwnership")
+                .startsWith("TakeBackup", "InheritSettings", "RecordOwnership")
                 .contains("ConfigureKubelet");
 
         collected = List.of();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.steps.UpgradeExample;
-import dev.kubeone.steps.etcd.SnapshotEtcd;
+import dev.kubeone.steps.backup.TakeBackup;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.Step;
 import java.util.ArrayList;
@@ -13,14 +13,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PhaseTest {
-    private static final SnapshotEtcd SNAPSHOT = new SnapshotEtcd();
+    private static final TakeBackup SNAPSHOT = new TakeBackup();
     private final ClusterView view = UpgradeExample.at("1.34.4").wanted();
 
     private static Phase snapshot(String name, List<Step<?>> declared) {
         return Phase.of(
                 name,
                 declared,
-                (view, outline) -> outline.stage(name).lane("etcd").add(SNAPSHOT.planned(view, name)));
+                (view, outline) -> outline.stage(name).lane("etcd").add(SNAPSHOT.beforeChange(view, name)));
     }
 
     @Test
@@ -29,7 +29,7 @@ class PhaseTest {
 
         assertThatThrownBy(() -> twice.outline(view))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("'second' repeats cluster/SnapshotEtcd");
+                .hasMessageContaining("'second' repeats cluster/TakeBackup");
     }
 
     @Test
@@ -45,7 +45,7 @@ class PhaseTest {
     @Test
     void aPhaseMustDeclareItsSteps() {
         assertThatThrownBy(() -> snapshot("only", List.of()).outline(view))
-                .hasMessageContaining("'only' does not declare SnapshotEtcd");
+                .hasMessageContaining("'only' does not declare TakeBackup");
     }
 
     @Test

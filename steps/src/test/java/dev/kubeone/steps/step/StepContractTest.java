@@ -133,7 +133,7 @@ class StepContractTest {
                         "RunHookJob",
                         "SaveControlPlane",
                         "SetNodeMetadata",
-                        "SnapshotEtcd",
+                        
                         "StartControlPlane",
                         "StopControlPlane",
                         "TakeBackup",

@@ -1,5 +1,6 @@
 package dev.kubeone.worker.metrics;
 
+import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupStatus;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.snapshots.BackupStore;
@@ -21,9 +22,12 @@ final class BackupMetrics {
     private final BackupStore store;
     private final MultiGauge latest;
     private final MultiGauge verified;
+    private final MultiGauge snapshot;
 
     BackupMetrics(Metrics metrics, BackupStore store) {
         this.store = store;
+        this.snapshot =
+                gauge(metrics, "kubeone.snapshot.taken.timestamp", "Time of the cluster's most recent snapshot");
         this.latest = gauge(metrics, "kubeone.backup.taken.timestamp", "Time of the cluster's most recent backup");
         this.verified = gauge(
                 metrics,
@@ -33,18 +37,19 @@ final class BackupMetrics {
 
     /** If the store is unavailable, the previous values remain, so that they age and raise an alert. */
     void refresh() {
-        var clusters = new TreeMap<String, BackupStatus>();
+        var clusters = new TreeMap<String, List<Backup>>();
         try {
-            store.clusters().forEach(cluster -> clusters.put(cluster, BackupStatus.of(store.list(cluster))));
+            store.clusters().forEach(cluster -> clusters.put(cluster, store.list(cluster)));
         } catch (OperatorException cause) {
             LOG.warn("could not check the age of backups: {}", cause.getMessage());
             return;
         }
-        latest.register(rows(clusters, BackupStatus::latestTakenAtMs), true);
-        verified.register(rows(clusters, BackupStatus::verifiedTakenAtMs), true);
+        latest.register(rows(clusters, all -> BackupStatus.of(all).latestTakenAtMs()), true);
+        verified.register(rows(clusters, all -> BackupStatus.of(all).verifiedTakenAtMs()), true);
+        snapshot.register(rows(clusters, all -> all.isEmpty() ? 0 : all.get(0).takenAtMs()), true);
     }
 
-    private static List<Row<?>> rows(Map<String, BackupStatus> clusters, ToLongFunction<BackupStatus> millis) {
+    private static List<Row<?>> rows(Map<String, List<Backup>> clusters, ToLongFunction<List<Backup>> millis) {
         return clusters.entrySet().stream()
                 .filter(cluster -> millis.applyAsLong(cluster.getValue()) > 0)
                 .<Row<?>>map(cluster ->

@@ -1,10 +1,8 @@
 package dev.kubeone.worker.metrics;
 
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
 import dev.kubeone.steps.snapshots.BackupStore;
-import dev.kubeone.steps.snapshots.SnapshotStore;
 import dev.kubeone.workflows.contract.Names;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -25,24 +23,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the state of open runs and the age of snapshots and backups. All workers report the same values. */
+/** Reports the state of open runs and the age of backups. All workers report the same values. */
 public final class ClusterMetrics implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMetrics.class);
     private static final Duration RUNS = Duration.ofSeconds(10);
-    private static final Duration SNAPSHOTS = Duration.ofMinutes(5);
-    private static final Duration BACKUPS = Duration.ofMinutes(1);
 
-    /** The number of recent runs that are scanned for cluster names. */
-    private static final int LATEST = 1000;
+    private static final Duration BACKUPS = Duration.ofMinutes(1);
 
     private final WorkflowClient client;
     private final String queue;
-    private final SnapshotStore snapshots;
+
     private final BackupMetrics backups;
     private final MultiGauge steps;
     private final MultiGauge started;
     private final MultiGauge waiting;
-    private final MultiGauge taken;
+
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(work -> {
         var thread = new Thread(work, "cluster-metrics");
         thread.setDaemon(true);
@@ -50,12 +45,11 @@ public final class ClusterMetrics implements AutoCloseable {
     });
 
     /** @param queue the task queue whose runs are reported */
-    public ClusterMetrics(
-            Metrics metrics, WorkflowClient client, String queue, SnapshotStore snapshots, BackupStore backups) {
+    public ClusterMetrics(Metrics metrics, WorkflowClient client, String queue, BackupStore backups) {
         this.backups = new BackupMetrics(metrics, backups);
         this.client = client;
         this.queue = queue;
-        this.snapshots = snapshots;
+
         this.steps = gauge(metrics, "kubeone.run.steps", "Steps of open runs, by state", null);
         this.started = gauge(metrics, "kubeone.run.started.timestamp", "Start time of an open run", "seconds");
         this.waiting = gauge(
@@ -63,8 +57,6 @@ public final class ClusterMetrics implements AutoCloseable {
                 "kubeone.run.waiting.since.timestamp",
                 "Time at which an open run started waiting for an operator decision",
                 "seconds");
-        this.taken = gauge(
-                metrics, "kubeone.snapshot.taken.timestamp", "Time of the cluster's most recent snapshot", "seconds");
     }
 
     private static MultiGauge gauge(Metrics metrics, String name, String description, @Nullable String unit) {
@@ -74,7 +66,7 @@ public final class ClusterMetrics implements AutoCloseable {
     /** Starts the periodic refresh. */
     public void start() {
         every(RUNS, this::refreshRuns);
-        every(SNAPSHOTS, this::refreshSnapshots);
+
         every(BACKUPS, backups::refresh);
     }
 
@@ -135,28 +127,6 @@ public final class ClusterMetrics implements AutoCloseable {
 
     private static String word(Enum<?> state) {
         return state.name().toLowerCase(Locale.ROOT);
-    }
-
-    private void refreshSnapshots() {
-        var prefix = Names.clusterWorkflow("");
-        taken.register(
-                list("").limit(LATEST)
-                        .map(run -> run.getExecution().getWorkflowId().substring(prefix.length()))
-                        .distinct()
-                        .flatMap(cluster -> newest(cluster).stream())
-                        .toList(),
-                true);
-    }
-
-    private Optional<Row<?>> newest(String cluster) {
-        try {
-            return snapshots.list(cluster).stream()
-                    .findFirst()
-                    .map(snapshot -> Row.of(Tags.of("cluster", cluster), snapshot.takenAtMs() / 1000.0));
-        } catch (OperatorException cause) {
-            LOG.warn("Could not check the age of the snapshots of {}: {}", cluster, cause.getMessage());
-            return Optional.empty();
-        }
     }
 
     private Stream<WorkflowExecutionMetadata> list(String more) {

@@ -1,10 +1,10 @@
 package dev.kubeone.worker.rehearsal;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.activities.run.RunLogs;
 import dev.kubeone.activities.run.StepActivity;
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.SafetyFacts.BudgetFacts;
 import dev.kubeone.model.failure.FailureKind;
@@ -143,12 +143,7 @@ final class RehearsedRun {
         var begun = new AtomicBoolean();
         var catalog = OsCatalog.shipped();
         var services = new StepServices(
-                world.hosts(),
-                world.apis(),
-                StoredSnapshots.in(directory.resolve("snapshots")),
-                secrets,
-                assumedWeb(),
-                components);
+                world.hosts(), world.apis(), EncryptedBackups.in(directory), secrets, assumedWeb(), components);
         var look = new RecordedObservation(
                 new ObservationActivitiesImpl(
                         WorkerFacts.silent(true, "", ""),

@@ -1,8 +1,8 @@
 package dev.kubeone.worker.rehearsal;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -138,7 +138,7 @@ final class StartingCluster {
         return new StepServices(
                 world.hosts(),
                 world.apis(),
-                StoredSnapshots.in(directory.resolve("snapshots")),
+                EncryptedBackups.in(directory),
                 secrets,
                 (url, service, api) -> {
                     throw new IllegalStateException("an install step unexpectedly requested " + url);

@@ -3,9 +3,9 @@ package dev.kubeone.worker.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
-import dev.kubeone.activities.snapshots.StoredSnapshots;
 import dev.kubeone.activities.web.DirectWeb;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
@@ -300,7 +300,7 @@ class RehearsedRunIT {
         var services = new StepServices(
                 world.hosts(),
                 world.apis(),
-                StoredSnapshots.in(folder.resolve("real/snapshots")),
+                EncryptedBackups.in(folder.resolve("real")),
                 Secrets.WITHOUT_KEY,
                 new DirectWeb(),
                 COMPONENTS);

@@ -72,11 +72,11 @@ public final class BackupArchive {
         return JSON.writeValueAsBytes(backup);
     }
 
-    /** @throws IOException if the text is not the metadata of a full backup */
+    /** @throws IOException if the text is not the metadata of a backup */
     public static Backup metadata(byte[] json) throws IOException {
         var backup = JSON.readValue(json, Backup.class);
         if (backup == null
-                || !backup.full()
+                || backup.kind() == null
                 || !valid(backup.cluster())
                 || !valid(backup.name())
                 || !valid(backup.sha256())) {

@@ -111,6 +111,11 @@ public final class OpenArchive {
             digested.write(block, 0, some);
         }
         plain.transferTo(OutputStream.nullOutputStream());
+        requireIntact(backup, digested, place);
+    }
+
+    /** @throws OperatorException if the snapshot that was written is not that of the backup */
+    public static void requireIntact(Backup backup, DigestedOutput digested, String place) {
         var found = digested.sha256();
         if (!found.equals(backup.sha256())) {
             throw new OperatorException(damaged(

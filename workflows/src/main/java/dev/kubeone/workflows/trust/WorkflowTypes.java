@@ -277,9 +277,9 @@ public final class WorkflowTypes {
 
     private static Role forBackups(BackupRequest request) {
         return switch (request.action()) {
-            case LIST -> Role.VIEW;
+            case LIST, LIST_ON_HOSTS -> Role.VIEW;
             case CREATE, VERIFY -> Role.OPERATE;
-            case SET_RECIPIENTS, DELETE, DOWNLOAD, IMPORT, SNAPSHOT, IMPORT_SNAPSHOT -> Role.ADMIN;
+            case SET_RECIPIENTS, DELETE, DOWNLOAD, IMPORT, SNAPSHOT, IMPORT_SNAPSHOT, IMPORT_FROM_HOST -> Role.ADMIN;
         };
     }
 

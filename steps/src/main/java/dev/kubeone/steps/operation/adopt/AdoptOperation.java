@@ -3,8 +3,8 @@ package dev.kubeone.steps.operation.adopt;
 import dev.kubeone.steps.adoption.InheritSettings;
 import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.adoption.RecordOwnership;
+import dev.kubeone.steps.backup.TakeBackup;
 import dev.kubeone.steps.etcd.EtcdCheck;
-import dev.kubeone.steps.etcd.SnapshotEtcd;
 import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.losses.LostSettings;
@@ -57,14 +57,14 @@ public final class AdoptOperation implements Operation {
 
     /** One marked control plane makes the cluster usable, so no host is marked before all have recorded their configuration. */
     public static Phase adoptHosts() {
-        var snapshot = new SnapshotEtcd();
+        var backup = new TakeBackup();
         var settings = new InheritSettings();
         var ownership = new RecordOwnership();
-        return Phase.of("adopt the hosts", List.of(snapshot, settings, ownership), (view, outline) -> {
+        return Phase.of("adopt the hosts", List.of(backup, settings, ownership), (view, outline) -> {
             if (Ownership.isForeign(view)) {
-                outline.stage("Back up etcd")
+                outline.stage("Back up the cluster")
                         .lane("cluster")
-                        .add(snapshot.planned(view, "keeps the state before the adoption"));
+                        .add(backup.beforeChange(view, "keeps the state before the adoption"));
             }
             var hosts = Ownership.unmarked(view);
             outline.stage("Record the existing configuration").eachHost(view, hosts, List.of(settings));

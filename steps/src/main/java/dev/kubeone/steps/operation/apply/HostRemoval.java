@@ -2,13 +2,13 @@ package dev.kubeone.steps.operation.apply;
 
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Part;
+import dev.kubeone.steps.backup.TakeBackup;
 import dev.kubeone.steps.balancer.BalancerCheck;
 import dev.kubeone.steps.balancer.BalancerFiles;
 import dev.kubeone.steps.balancer.ConfigureBalancer;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.drain.CordonNode;
 import dev.kubeone.steps.drain.DrainNode;
-import dev.kubeone.steps.etcd.SnapshotEtcd;
 import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.firewall.ConfigureFirewall;
 import dev.kubeone.steps.index.Features;
@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
  */
 final class HostRemoval {
 
-    private static final SnapshotEtcd SNAPSHOT = new SnapshotEtcd();
+    private static final TakeBackup BACKUP = new TakeBackup();
     private static final ConfigureFirewall FIREWALL = new ConfigureFirewall();
     private static final ConfigureBalancer BALANCER = new ConfigureBalancer();
     private static final CordonNode CORDON = new CordonNode();
@@ -61,7 +61,7 @@ final class HostRemoval {
     static Phase prepareRemovals() {
         return phase("prepare the removals", List.of(FIREWALL, BALANCER), HostRemoval::prepare)
                 .using(WORKLOADS.steps())
-                .sharing(List.of(SNAPSHOT));
+                .sharing(List.of(BACKUP));
     }
 
     /** Follows the joins of the worker nodes. */
@@ -86,8 +86,8 @@ final class HostRemoval {
     }
 
     private void prepare() {
-        var stage = outline.stage("Take an etcd snapshot, and prepare the hosts that leave");
-        stage.lane("etcd").add(SNAPSHOT.planned(view, "hosts are about to be removed"));
+        var stage = outline.stage("Back up the cluster, and prepare the hosts that leave");
+        stage.lane("etcd").add(BACKUP.beforeChange(view, "hosts are about to be removed"));
         if (!view.joining().isEmpty()) {
             removed.stream()
                     .filter(HostView::member)

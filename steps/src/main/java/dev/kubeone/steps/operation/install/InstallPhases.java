@@ -1,7 +1,10 @@
 package dev.kubeone.steps.operation.install;
 
 import dev.kubeone.model.messages.RunScope;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.record.ClusterRecord;
 import dev.kubeone.steps.addons.CheckReadiness;
+import dev.kubeone.steps.backup.TakeBackup;
 import dev.kubeone.steps.bundle.BundlePhases;
 import dev.kubeone.steps.cloud.CheckCloudNodes;
 import dev.kubeone.steps.controlplane.CheckComponents;
@@ -13,6 +16,7 @@ import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.packages.PullImages;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.record.ObservedRecord;
 import dev.kubeone.steps.sequence.ClusterFindings;
 import dev.kubeone.steps.sequence.ComponentChecks;
 import dev.kubeone.steps.sequence.Drift;
@@ -25,11 +29,11 @@ public final class InstallPhases {
     private InstallPhases() {}
 
     public static Phase all() {
-        return with(JoiningHosts.joinHosts());
+        return with(JoiningHosts.joinHosts(), backUp());
     }
 
     /** Existing nodes are configured before the joins, because new ones inherit the cluster's configuration. */
-    public static Phase with(Phase joinHosts) {
+    public static Phase with(Phase joinHosts, Phase last) {
         var install = Phase.group(
                 "install",
                 Drift.fixEveryKind(),
@@ -41,6 +45,7 @@ public final class InstallPhases {
                 MachineStages.rollOutMachines(),
                 checkCluster(),
                 BundlePhases.pruneBundle(),
+                last,
                 reportFindings());
         return Phase.either(InstallPhases::preparesOnly, prepareHosts(), install);
     }
@@ -77,6 +82,26 @@ public final class InstallPhases {
                         .needed(view, List.of(components));
                 stage.eachHost(view, view.hosts(), List.of(network));
                 ComponentChecks.checkPolicies(view, view.hosts(), outline);
+            }
+        });
+    }
+
+    /** The run that finishes an install takes the backup, whichever began it. */
+    private static Phase backUp() {
+        var backup = new TakeBackup();
+        return Phase.of("back up the new cluster", List.of(backup), (view, outline) -> {
+            var observed = outline.observed();
+            var isNew = observed.toInitialise().isPresent()
+                    || new ObservedRecord(observed)
+                            .record()
+                            .filter(ClusterRecord::beingInstalled)
+                            .isPresent();
+            if (isNew && !outline.isEmpty()) {
+                outline.stage("Back up the cluster")
+                        .lane(PlannedStep.CLUSTER)
+                        .add(backup.automatic(view, "only a backup keeps the CAs and keys outside the hosts")
+                                .skippable()
+                                .planned());
             }
         });
     }

@@ -5,8 +5,8 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.adoption.AdoptionCheck;
 import dev.kubeone.steps.adoption.Ownership;
+import dev.kubeone.steps.backup.TakeBackup;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
-import dev.kubeone.steps.etcd.SnapshotEtcd;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.operation.Completion;
@@ -94,11 +94,11 @@ public final class RenewOperation implements Operation {
 
     private static Phase backUp() {
         var save = new SaveControlPlane();
-        var snapshot = new SnapshotEtcd();
-        return Phase.of("back up the control planes", List.of(save, snapshot), (view, outline) -> {
+        var backup = new TakeBackup();
+        return Phase.of("back up the control planes", List.of(save, backup), (view, outline) -> {
             var stage = outline.stage("Back up the control planes").eachHost(view, view.controlPlanes(), List.of(save));
             if (!SaveControlPlane.copiesDatabase(view)) {
-                stage.lane("cluster").add(snapshot.planned(view, "keeps the state before the renewal"));
+                stage.lane("cluster").add(backup.beforeChange(view, "keeps the state before the renewal"));
             }
         });
     }

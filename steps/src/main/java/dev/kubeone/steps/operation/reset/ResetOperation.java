@@ -19,6 +19,7 @@ public final class ResetOperation implements Operation {
                 new NotInAnotherCluster(),
                 EtcdCheck.ETCD.otherFiles(true),
                 new ApiSilent(),
+                new LastBackup(),
                 new CleanupNeedsApi());
     }
 

@@ -21,6 +21,7 @@ final class ResetPhases {
     static Phase all() {
         return Phase.group(
                 "reset",
+                LastBackup.backUp(),
                 removeProviderResources(),
                 removeMachines(),
                 removeWorkers(),
@@ -28,7 +29,7 @@ final class ResetPhases {
                 retryUnreachableHosts());
     }
 
-    /** Runs first, while the storage drivers and the cloud controller are still running. */
+    /** Runs while the storage drivers and the cloud controller are still running. */
     private static Phase removeProviderResources() {
         var remove = new RemoveProviderResources();
         return Phase.of(

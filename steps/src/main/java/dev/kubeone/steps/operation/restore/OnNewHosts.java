@@ -42,7 +42,7 @@ final class OnNewHosts {
                 .using(List.of(UPLOAD, PREPARE, LOST_NODES, LOST_PODS, KEYS, PUBLISH, RESTART));
         return Phase.group(
                 "restore on new hosts",
-                InstallPhases.with(joinHosts),
+                InstallPhases.with(joinHosts, Phase.group("no backup")),
                 AfterOutage.awaitWorkloads(observed -> Optional.of("the pods of lost hosts have to be replaced")));
     }
 

@@ -2,13 +2,13 @@ package dev.kubeone.steps.operation.upgrade;
 
 import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.backup.TakeBackup;
 import dev.kubeone.steps.bundle.BundlePhases;
 import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.drain.DrainNode;
 import dev.kubeone.steps.drain.Drained;
 import dev.kubeone.steps.drain.UncordonNode;
-import dev.kubeone.steps.etcd.SnapshotEtcd;
 import dev.kubeone.steps.files.WriteFiles;
 import dev.kubeone.steps.kubelet.ConfigureKubelet;
 import dev.kubeone.steps.kubelet.RecordFiles;
@@ -75,7 +75,7 @@ public final class UpgradePhases {
                 applyHostSettings(),
                 findAllReleases(),
                 forEachRelease(
-                        fetchAndSnapshot(),
+                        fetchAndBackUp(),
                         upgradeControlPlanes(),
                         upgradeTheirKubelets(),
                         upgradeWorkers(),
@@ -165,19 +165,19 @@ public final class UpgradePhases {
     }
 
     /** Runs in parallel before anything stops, so that no later step waits for a download and kubeadm's first pod can start. */
-    private static Phase fetchAndSnapshot() {
+    private static Phase fetchAndBackUp() {
         var podRange = new RenewPodRange();
         List<HostStep<?>> kubeadm = List.of(new InstallPrograms(), new ConfigureRepositories(), new UpgradeKubeadm());
         var prefetch = new PrefetchUpgrade();
-        var snapshot = List.of(new SnapshotEtcd());
+        var backup = List.of(new TakeBackup());
         return Phase.of(
-                        "fetch the release, take an etcd snapshot",
+                        "fetch the release, back up the cluster",
                         List.of(podRange, prefetch),
                         (view, release, outline) -> {
                             var all = release.upgradesKubelets();
                             var where = all ? "all hosts" : "the control planes";
                             var stage = outline.stage(
-                                    "Fetch " + release.version() + " on " + where + ", take an etcd snapshot", release);
+                                    "Fetch " + release.version() + " on " + where + ", back up the cluster", release);
                             for (var host : all ? view.hosts() : view.controlPlanes()) {
                                 var lane = stage.lane(host.name());
                                 if (all) {
@@ -188,10 +188,10 @@ public final class UpgradePhases {
                                     lane.needed(view, host, kubeadm).add(prefetch.forControlPlane(view, host));
                                 }
                             }
-                            stage.lane("etcd").needed(view, snapshot);
+                            stage.lane("etcd").needed(view, backup);
                         })
                 .using(kubeadm)
-                .sharing(snapshot);
+                .sharing(backup);
     }
 
     /** Upgrades one node at a time and waits until it is healthy before the next. */

@@ -29,8 +29,8 @@ class ProviderResourcesPlanTest {
             running.facts().api().toBuilder().providerResources(RESOURCES).build();
 
     @Test
-    void listsVolumesAndThenLoadBalancersBeforeAnythingElse() {
-        assertThat(plan(api, true, true).steps().limit(2))
+    void listsVolumesAndThenLoadBalancersRightAfterTheBackup() {
+        assertThat(plan(api, true, true).steps().skip(1).limit(2))
                 .extracting(step -> step.differences().get(0).path())
                 .containsExactly("PersistentVolumeClaim shop/data (volume pvc-1)", "Service shop/web");
     }

@@ -49,7 +49,11 @@ class ResetSequenceTest {
 
     @Test
     void skipsApiStepsWithoutApi() {
-        var steps = steps(whole().withoutApi().wanted());
+        var all = steps(whole().withoutApi().wanted());
+        var steps = all.subList(1, all.size());
+
+        assertThat(all.get(0).name()).as("etcd still responds").isEqualTo("TakeBackup");
+        assertThat(all.get(0).policy().skippable()).isTrue();
 
         assertThat(steps).extracting(PlannedStep::name).containsOnly("ResetHost");
         assertThat(steps).extracting(step -> step.inputs().get("ETCD_MEMBER")).containsOnly("leave");

@@ -1,6 +1,5 @@
 package dev.kubeone.steps.backup;
 
-import java.util.Objects;
 import dev.kubeone.model.backup.Retention;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.messages.StepResult;
@@ -11,6 +10,7 @@ import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Takes a backup. It requires an etcd member that responds, but neither quorum nor the API. */

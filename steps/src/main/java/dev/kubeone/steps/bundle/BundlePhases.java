@@ -2,6 +2,8 @@ package dev.kubeone.steps.bundle;
 
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.operation.Phase;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 
 /** The phases for existing nodes. A host that joins gets its part of the bundle while it is prepared. */
@@ -15,9 +17,7 @@ public final class BundlePhases {
         return Phase.of("push the bundle", List.of(), (view, outline) -> {
                     var stage = outline.stage("Push the bundle");
                     for (var host : view.hosts()) {
-                        var runs = BundleFacts.stock(view, host)
-                                .filter(HostStock::runtime)
-                                .isPresent();
+                        var runs = runsContainerd(view, host);
                         stage.lane(host.name())
                                 .add(packages.needed(view, host).filter(any -> view.fixes(DriftKind.repositories)))
                                 .add(images.needed(view, host).filter(any -> runs && view.fixes(DriftKind.packages)));
@@ -25,6 +25,23 @@ public final class BundlePhases {
                 })
                 .sharing(List.of(packages, images))
                 .onNodes();
+    }
+
+    /** Pushes only the images, for a run that otherwise leaves the hosts' software alone. */
+    public static Phase pushImages() {
+        var images = new PushImages();
+        return Phase.of(
+                        "push the images",
+                        List.of(images),
+                        (view, outline) -> outline.stage("Push images from the bundle")
+                                .eachHost(
+                                        view.hosts(),
+                                        host -> images.needed(view, host).filter(any -> runsContainerd(view, host))))
+                .onNodes();
+    }
+
+    private static boolean runsContainerd(ClusterView view, HostView host) {
+        return BundleFacts.stock(view, host).filter(HostStock::runtime).isPresent();
     }
 
     /** Comes last, because a rollback needs the previous release. So does every node while another one is not upgraded. */

@@ -69,6 +69,14 @@ public record NeededImages(List<String> names, List<String> alwaysPulled) {
         return Stream.concat(base.stream(), dns).map(ImageNames::fullName).toList();
     }
 
+    /** Adds the images of other workloads. Kubernetes itself runs those of the manifest's release. */
+    NeededImages and(Stream<String> used) {
+        var others = used.filter(image -> !OF_CONTROL_PLANES.contains(ImageNames.name(image)))
+                .filter(image -> !Set.of("kube-proxy", "coredns").contains(ImageNames.name(image)));
+        return new NeededImages(
+                Stream.concat(names.stream(), others).distinct().sorted().toList(), alwaysPulled);
+    }
+
     static boolean onlyOnControlPlanes(KubeOneCluster manifest, String version, String image) {
         return OF_CONTROL_PLANES.contains(ImageNames.name(image))
                 && ofRelease(manifest, version).contains(image);

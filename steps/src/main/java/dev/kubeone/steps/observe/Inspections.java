@@ -34,7 +34,9 @@ public final class Inspections {
     private static ClusterView ofKind(RunKind kind, ClusterView view, StepServices services) {
         // A completed restore must not fail because its backup was deleted in the meantime.
         if (kind.needs(RunKind.Facts.BACKUP) && !Planner.isComplete(kind, view)) {
-            return view.inspecting(new RestorePointReader(services.hosts(), services.backups()).read(view));
+            return new RestorePointReader(services.hosts(), services.backups())
+                    .read(view)
+                    .addedTo(view);
         }
         if (kind.needs(RunKind.Facts.ETCD_DATA) && !Planner.isComplete(kind, view)) {
             return view.inspecting(new Survivors(MemberDataReader.readIncludingStopped(view, services.hosts())));

@@ -2,6 +2,7 @@ package dev.kubeone.steps.restore;
 
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.steps.bundle.BundleFacts;
 import dev.kubeone.steps.etcd.data.ExpectedData;
 import dev.kubeone.steps.etcd.data.MemberData;
 import dev.kubeone.steps.etcd.data.Replacement;
@@ -10,6 +11,7 @@ import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.snapshots.SnapshotObjects;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A backup that was read completely and found intact, and how it relates to the hosts.
@@ -40,6 +42,12 @@ public record RestorePoint(
 
     public static Optional<RestorePoint> of(ClusterView view) {
         return view.inspected(RestorePoint.class);
+    }
+
+    /** Returns the view for the restore, in which the hosts need the images of the restored workloads too. */
+    public ClusterView addedTo(ClusterView view) {
+        return BundleFacts.needing(
+                view.inspecting(this), objects.map(SnapshotObjects::images).orElse(Set.of()));
     }
 
     /** The control planes that are restored in place. If there are none, the cluster is rebuilt on new hosts. */

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a restore must know about the objects in a snapshot. It contains no secrets. Text is "" if its object is absent or
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
  * @param grants the objects of {@link #GRANTS}, as keys without the prefix /registry/
  * @param encryptionKeys the keys that values need, such as "secretbox:kubeone-1"
  * @param plainSecrets whether a Secret is not encrypted
+ * @param images those of the pods, and of the templates from which controllers create pods
  */
 public record SnapshotObjects(
         String clusterUid,
@@ -28,7 +30,8 @@ public record SnapshotObjects(
         List<Node> nodes,
         List<String> grants,
         Set<String> encryptionKeys,
-        boolean plainSecrets) {
+        boolean plainSecrets,
+        Set<String> images) {
     /** The resources whose deletion can revoke access. */
     public static final List<String> GRANTS =
             List.of("clusterrolebindings", "rolebindings", "secrets", "serviceaccounts");
@@ -38,10 +41,19 @@ public record SnapshotObjects(
     private static final String PROXY = "configmaps/kube-system/kube-proxy";
     private static final String NODES = "minions/";
 
+    /** By resource, the field numbers that lead to a PodSpec. */
+    private static final Map<String, List<Integer>> POD_SPECS = Map.of(
+            "pods", List.of(2),
+            "deployments", List.of(2, 3, 2),
+            "statefulsets", List.of(2, 3, 2),
+            "daemonsets", List.of(2, 2, 2),
+            "jobs", List.of(2, 6, 2),
+            "cronjobs", List.of(2, 5, 2, 6, 2));
+
     /** @param maybeMachine whether machine-controller or Cluster API has marked it, or it is encrypted */
     public record Node(String name, Map<String, String> labels, boolean maybeMachine) {}
 
-    private record Revision(String key, String encryptionKey, String text, Optional<Node> node) {}
+    private record Revision(String key, String encryptionKey, String text, Optional<Node> node, List<String> images) {}
 
     /** Returns empty if the snapshot has an unknown format. */
     public static Optional<SnapshotObjects> read(Consumer<OutputStream> snapshot) {
@@ -49,9 +61,11 @@ public record SnapshotObjects(
     }
 
     private static Optional<Revision> revision(String key, StoredObject object) {
-        var found = new Revision(key, object.encryptionKey(), text(key, object), node(key, object));
+        var found =
+                new Revision(key, object.encryptionKey(), text(key, object), node(key, object), images(key, object));
         var relevant = !found.encryptionKey().isEmpty()
                 || found.node().isPresent()
+                || !found.images().isEmpty()
                 || key.equals(NAMESPACE)
                 || key.startsWith("configmaps/")
                 || isGrant(key);
@@ -77,8 +91,27 @@ public record SnapshotObjects(
         return Optional.of(new Node(key.substring(NODES.length()), labels, marked || !object.readable()));
     }
 
+    private static List<String> images(String key, StoredObject object) {
+        var path = POD_SPECS.get(resource(key));
+        if (path == null) {
+            return List.of();
+        }
+        var spec = object.object();
+        for (var field : path) {
+            spec = spec.field(field);
+        }
+        // The containers and the init containers.
+        return Stream.concat(spec.repeated(2).stream(), spec.repeated(20).stream())
+                .map(container -> container.field(2).text())
+                .toList();
+    }
+
     private static boolean isGrant(String key) {
-        return GRANTS.contains(key.substring(0, Math.max(0, key.indexOf('/'))));
+        return GRANTS.contains(resource(key));
+    }
+
+    private static String resource(String key) {
+        return key.substring(0, Math.max(0, key.indexOf('/')));
     }
 
     private static SnapshotObjects of(Map<String, Revision> latest) {
@@ -97,6 +130,7 @@ public record SnapshotObjects(
                         .collect(Collectors.toCollection(TreeSet::new)),
                 all.stream()
                         .anyMatch(each -> each.key().startsWith("secrets/")
-                                && each.encryptionKey().isEmpty()));
+                                && each.encryptionKey().isEmpty()),
+                all.stream().flatMap(each -> each.images().stream()).collect(Collectors.toCollection(TreeSet::new)));
     }
 }

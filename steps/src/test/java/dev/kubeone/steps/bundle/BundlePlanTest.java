@@ -6,6 +6,7 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.manifests.bundle.Blob;
 import dev.kubeone.manifests.bundle.BundleContents;
 import dev.kubeone.manifests.reading.ManifestReader;
+import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.Addons;
@@ -27,11 +28,18 @@ import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.planner.Planner;
+import dev.kubeone.steps.restore.EncryptionChoice;
+import dev.kubeone.steps.restore.Identity;
+import dev.kubeone.steps.restore.Lineage;
+import dev.kubeone.steps.restore.RestorePoint;
 import dev.kubeone.steps.runtime.ContainerdVersion;
+import dev.kubeone.steps.snapshots.SnapshotObjects;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -136,6 +144,46 @@ class BundlePlanTest {
                 .map(image -> "image " + image.name() + " " + image.root().digest());
         return HostStock.parse(
                 Stream.concat(packages, images).collect(Collectors.joining("\n", "runtime\nindexed\n", "")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aRestorePushesTheImagesOfItsWorkloadsAlthoughTheManifestLacksThem(boolean inPlace) {
+        var bundle = Objects.requireNonNull(manifest.packageSources().bundle());
+        manifest = manifest.toBuilder()
+                .packageSources(manifest.packageSources()
+                        .with(new PackageSources.Bundle(
+                                bundle.file(), "", bundle.systems(), bundle.architectures(), List.of(), Map.of())))
+                .build();
+        if (inPlace) {
+            running(TARGET);
+        }
+        var backup =
+                Backup.ofSnapshot("demo", "b", "").kubernetesVersion(TARGET).build();
+        var objects = new SnapshotObjects(
+                "", "", "", List.of(), List.of(), Set.of(), true, Set.of(WEB, OLD_PROXY, "example.com/other:1"));
+        var identity = new Identity(List.of(), List.of(), List.of(), List.of());
+        var lineage = new Lineage(identity, Optional.empty(), false, Optional.empty());
+        var point = new RestorePoint(
+                backup,
+                1,
+                Optional.empty(),
+                List.of(),
+                Optional.of(objects),
+                lineage,
+                EncryptionChoice.DISABLED,
+                Optional.empty());
+
+        var steps = Operations.of(RunKind.RESTORE).outline(point.addedTo(view())).stages().stream()
+                .flatMap(stage -> stage.lanes().stream())
+                .flatMap(lane -> lane.steps().stream());
+
+        assertThat(steps.filter(step -> step.id().equals("w-1/PushImages")))
+                .singleElement()
+                .extracting(step -> step.inputs().get("IMAGES"))
+                .asString()
+                .contains(WEB)
+                .doesNotContain(OLD_PROXY, "other");
     }
 
     @Test

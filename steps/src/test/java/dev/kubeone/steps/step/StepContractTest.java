@@ -133,7 +133,6 @@ class StepContractTest {
                         "RunHookJob",
                         "SaveControlPlane",
                         "SetNodeMetadata",
-                        
                         "StartControlPlane",
                         "StopControlPlane",
                         "TakeBackup",

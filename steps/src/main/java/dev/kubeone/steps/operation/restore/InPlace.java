@@ -2,6 +2,7 @@ package dev.kubeone.steps.operation.restore;
 
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.steps.backup.TakeBackup;
+import dev.kubeone.steps.bundle.BundlePhases;
 import dev.kubeone.steps.etcd.data.ControlPlaneIntact;
 import dev.kubeone.steps.etcd.data.MemberData;
 import dev.kubeone.steps.etcd.data.PruneKeptData;
@@ -30,6 +31,7 @@ final class InPlace {
     static Phase phases() {
         return Phase.group(
                 "restore in place",
+                BundlePhases.pushImages(),
                 prepareData(),
                 stopControlPlanes(),
                 startControlPlanes(),

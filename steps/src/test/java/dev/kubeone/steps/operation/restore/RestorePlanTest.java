@@ -104,7 +104,7 @@ class RestorePlanTest {
         var nodes = Stream.of("cp-1", "cp-2", "cp-3", "gone", "machine")
                 .map(name -> new SnapshotObjects.Node(name, Map.of("zone", "a"), name.equals("machine")))
                 .toList();
-        var objects = new SnapshotObjects("uid", "", "mode: ipvs", nodes, List.of(), Set.of(), true);
+        var objects = new SnapshotObjects("uid", "", "mode: ipvs", nodes, List.of(), Set.of(), true, Set.of());
         return new RestorePoint(
                 BACKUP,
                 NOW,

@@ -35,13 +35,16 @@ public final class Redactor {
 
     private final List<String> values;
 
-    private Redactor(Collection<String> values) {
+    private final List<String> words;
+
+    private Redactor(Collection<String> values, List<String> words) {
         this.values = List.copyOf(values);
+        this.words = words;
     }
 
     /** Returns a redactor that matches only the built-in patterns. */
     public static Redactor ofPatterns() {
-        return new Redactor(List.of());
+        return new Redactor(List.of(), List.of());
     }
 
     /** Returns a redactor that also matches the given values, including each line of a multiline value. */
@@ -53,7 +56,12 @@ public final class Redactor {
                 .flatMap(Redactor::forms)
                 .filter(form -> form.length() >= SHORTEST)
                 .forEach(longestFirst::add);
-        return new Redactor(longestFirst);
+        return new Redactor(longestFirst, List.of());
+    }
+
+    /** Returns a copy that also matches these values, but not within a longer word, because most are ordinary text. */
+    public Redactor andWords(Collection<Secret> others) {
+        return new Redactor(values, of(others).values);
     }
 
     private static Stream<String> forms(String value) {
@@ -81,6 +89,11 @@ public final class Redactor {
         var clean = text;
         for (var value : values) {
             clean = clean.replace(value, REDACTED);
+        }
+        for (var word : words) {
+            if (clean.contains(word)) {
+                clean = clean.replaceAll("(?<!\\p{Alnum})" + Pattern.quote(word) + "(?!\\p{Alnum})", REDACTED);
+            }
         }
         for (var pattern : AFTER_GROUP) {
             clean = pattern.matcher(clean).replaceAll("$1" + Matcher.quoteReplacement(REDACTED));

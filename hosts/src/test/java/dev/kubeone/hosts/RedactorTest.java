@@ -73,4 +73,12 @@ class RedactorTest {
 
         assertThat(redactor.redact("banana")).isEqualTo("banana");
     }
+
+    @Test
+    void wordsAreRedactedOnlyAsAWhole() {
+        var redactor = Redactor.ofPatterns().andWords(List.of(new Secret("data"), new Secret("s3cr.et")));
+
+        assertThat(redactor.redact("metadata.labels: Invalid value: \"s3cr.et\" in data"))
+                .isEqualTo("metadata.labels: Invalid value: \"[redacted]\" in [redacted]");
+    }
 }

@@ -9,6 +9,7 @@ import dev.kubeone.activities.secrets.KeyedValues;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.manifest.CustomFile;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.FileBundle;
@@ -17,12 +18,14 @@ import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.StepInputBuilder;
+import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.Sealer;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.steps.observe.HostObserver;
@@ -148,6 +151,46 @@ class ReferencesOnSimulatedHostsTest {
     }
 
     @Test
+    void sealingTheFilesAndValuesIsNoChange() {
+        var manifest =
+                withFile(manifest(PARAMETERS, "color: red, ratio: 1.50, big: 12345678901, password: abcdef"), "a");
+        var asReleased = plan(manifest);
+        apply(manifest, asReleased);
+
+        var again = plan(sealed(manifest));
+
+        assertThat(again.steps()).isEmpty();
+        assertThat(again.manifests().wanted()).isEqualTo(asReleased.manifests().wanted());
+    }
+
+    @Test
+    void aPlanOfSealedValuesHasNoneOfThemAndRecordsTheSameDigests() {
+        var manifest = withFile(manifest(PARAMETERS, "color: red-marker, ratio: 1.50"), "file-marker");
+        var plainFiles = files;
+        var sealed = sealed(manifest);
+
+        var plan = plan(sealed);
+        apply(sealed, plan);
+
+        assertThat(plan.toString()).contains("ApplyHelmRelease", "WriteFiles").doesNotContain("-marker");
+        files = plainFiles;
+        assertThat(plan(manifest).steps()).isEmpty();
+    }
+
+    private static KubeOneCluster withFile(KubeOneCluster manifest, String content) {
+        return manifest.toBuilder()
+                .files(List.of(new CustomFile("/etc/motd", "", content, "", "", List.of())))
+                .build();
+    }
+
+    private KubeOneCluster sealed(KubeOneCluster manifest) {
+        var content = new UserContent(manifest, files)
+                .sealed(plain -> ClusterSecrets.seal(key.publicKeyset(), "demo", plain));
+        files = content.files();
+        return content.manifest();
+    }
+
+    @Test
     void aTemplateMayRejectPlaceholdersAndItsErrorsAreRedacted() {
         files = ExampleCluster.addons("{{ if ne .Params.switch \"1\" }}{{ fail .Params.switch }}{{ end }}");
         var manifest = manifest(PARAMETERS, "");
@@ -214,8 +257,9 @@ class ReferencesOnSimulatedHostsTest {
                 .step(step)
                 .target(manifest.leader())
                 .controlPlanes(manifest.controlPlane().hosts())
+                .files(files.named().referredToBy(step.inputs().values()))
                 .source(ObjectSource.of(step, manifest, files))
                 .build();
-        Operations.step(step.name()).run(new StepContext(input, services(), line -> {}));
+        Operations.step(step.name()).run(new StepContext(services().secrets().opened(input), services(), line -> {}));
     }
 }

@@ -2,6 +2,7 @@ package dev.kubeone.worker;
 
 import dev.kubeone.workflows.connection.InFlightActivities;
 import dev.kubeone.workflows.connection.TemporalConnection;
+import dev.kubeone.workflows.tasks.TaskSigning;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.enums.v1.PendingActivityState;
 import io.temporal.api.workflow.v1.PendingActivityInfo;
@@ -104,7 +105,7 @@ final class LostActivities implements AutoCloseable {
                 .getPendingActivitiesList()
                 .stream()
                 .filter(activity -> activity.getState() != PendingActivityState.PENDING_ACTIVITY_STATE_SCHEDULED)
-                .filter(activity -> dead.contains(activity.getLastWorkerIdentity()) || isMissing(run, activity))
+                .filter(activity -> dead.contains(worker(activity)) || isMissing(run, activity))
                 .toList();
         if (!lost.isEmpty()) {
             LOG.info("{}: releasing {} lost activities", run.getWorkflowId(), lost.size());
@@ -119,12 +120,16 @@ final class LostActivities implements AutoCloseable {
      */
     private boolean isMissing(WorkflowExecution run, PendingActivityInfo activity) {
         var attempt = run.getRunId() + "/" + activity.getActivityId() + "/" + activity.getAttempt();
-        if (!activity.getLastWorkerIdentity().equals(liveness.identity())
+        if (!worker(activity).equals(liveness.identity())
                 || inFlight.has(run.getRunId(), activity.getActivityId(), activity.getAttempt())) {
             missing.remove(attempt);
             return false;
         }
         return !missing.add(attempt);
+    }
+
+    private static String worker(PendingActivityInfo activity) {
+        return TaskSigning.worker(activity.getLastWorkerIdentity());
     }
 
     /** Resets the sticky queue. Otherwise, the server would wait for the dead worker to take the next workflow task. */

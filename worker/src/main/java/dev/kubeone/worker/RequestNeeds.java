@@ -2,7 +2,10 @@ package dev.kubeone.worker;
 
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.model.network.Cidr;
 import dev.kubeone.model.network.IpAddress;
 import dev.kubeone.model.secret.AllowedReferences;
@@ -12,7 +15,9 @@ import dev.kubeone.model.secret.WorkerSecrets;
 import dev.kubeone.sealing.AllowedSigners;
 import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.Sealer;
+import dev.kubeone.sealing.SealingException;
 import dev.kubeone.sealing.SignerLimits;
+import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.steps.secrets.SecretsInValues;
 import dev.kubeone.workflows.trust.Reach;
 import java.nio.file.InvalidPathException;
@@ -24,7 +29,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Compares the names, hosts and secrets of a request with the limits of a signer. Whatever is not listed is refused. */
-record RequestNeeds(Reach reach) implements AllowedSigners.Need {
+record RequestNeeds(Reach reach, WorkerKey key) implements AllowedSigners.Need {
+    private static final String OTHER_CLUSTER = "use a secret that was sealed for another cluster";
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
             .build();
@@ -73,11 +79,18 @@ record RequestNeeds(Reach reach) implements AllowedSigners.Need {
         if (reach.hosts().stream().anyMatch(HostConfig::local)) {
             return Optional.of("act on the worker's own machine");
         }
-        var documents = documents();
+        try {
+            return otherSecret(limits, documents());
+        } catch (SealingException | OperatorException closed) {
+            return Optional.of(OTHER_CLUSTER + " or for another worker key");
+        }
+    }
+
+    private Optional<String> otherSecret(SignerLimits limits, List<String> documents) {
         var references = documents.stream().flatMap(RequestNeeds::references).toList();
         // A backup decrypts sealed values anywhere in the manifest's text, and JSON escapes can hide one in a file.
         if (!sealedForItsCluster(Stream.concat(documents.stream(), references.stream()))) {
-            return Optional.of("use a secret that was sealed for another cluster, or by an older client");
+            return Optional.of(OTHER_CLUSTER + ", or by an older client");
         }
         var allowed = AllowedReferences.of(Map.of(AllowedReferences.VARIABLE, String.join(",", limits.references())));
         return Stream.concat(reach.hosts().stream().flatMap(RequestNeeds::keys), references.stream())
@@ -96,8 +109,10 @@ record RequestNeeds(Reach reach) implements AllowedSigners.Need {
 
     /** Everything from which a step can take a reference. Each string in them counts, whatever its field. */
     private List<String> documents() {
-        var manifest = reach.manifest();
-        var files = reach.files();
+        var opened = Optional.ofNullable(reach.manifest())
+                .map(sent -> new UserContent(sent, reach.files()).opened(value -> open(sent.name(), value)));
+        var manifest = opened.map(UserContent::manifest).orElse(null);
+        var files = opened.map(UserContent::files).orElse(reach.files());
         var request = JSON.createObjectNode();
         request.set("manifest", JSON.valueToTree(manifest == null ? reach.hosts() : manifest));
         request.set("credentials", JSON.valueToTree(files.credentials()));
@@ -105,6 +120,14 @@ record RequestNeeds(Reach reach) implements AllowedSigners.Need {
                         Stream.of(request.toString()),
                         files.named().fields().keySet().stream().flatMap(field -> files.named().text(field).stream()))
                 .toList();
+    }
+
+    private byte[] open(String cluster, String sealed) {
+        if (!ClusterSecrets.isFor(cluster, sealed)) {
+            throw new OperatorException(
+                    FailureKind.CREDENTIALS, "open a sealed value", cluster, "it is for another cluster", "");
+        }
+        return ClusterSecrets.bytes(key::open, sealed);
     }
 
     private static Stream<String> references(String document) {

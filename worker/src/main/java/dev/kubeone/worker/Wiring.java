@@ -54,6 +54,10 @@ import dev.kubeone.workflows.history.EarlierManifests;
 import dev.kubeone.workflows.lock.RunExclusion;
 import dev.kubeone.workflows.payloads.UnneededPayloads;
 import dev.kubeone.workflows.schedules.ScheduleActivitiesImpl;
+import dev.kubeone.workflows.tasks.SignedTasks;
+import dev.kubeone.workflows.tasks.SigningStart;
+import dev.kubeone.workflows.tasks.TaskCheck;
+import dev.kubeone.workflows.tasks.TaskSigning;
 import dev.kubeone.workflows.trust.RequestCheck;
 import dev.kubeone.workflows.trust.ScheduleProofs;
 import dev.kubeone.workflows.trust.Signatures;
@@ -135,15 +139,20 @@ final class Wiring implements AutoCloseable {
         var steps = new StepActivity(services, logs, StepTime.REAL);
         var rehearsals = new Rehearsals(config.state().resolve("rehearsals"), secrets, components);
         var monitoring = config.monitoring().map(Monitoring::new);
+        var signing = Optional.of(new TaskSigning(key::codes)).filter(any -> config.localMode());
         var connection = TemporalConnection.open(
-                monitoring.map(all -> all.measured(server)).orElse(server), RpcDeadlines.WORKER);
+                monitoring.map(all -> all.measured(server)).orElse(server),
+                RpcDeadlines.WORKER,
+                Optional.empty(),
+                signing);
         connection.registerRunAttributes();
         var presence = WorkerLiveness.in(config.state().resolve("workers"));
         var lost = new LostActivities(connection, config.taskQueue(), presence);
         if (!connection.isTestServer()) {
             lost.start();
         }
-        Optional<Signatures> signatures = config.allowedSigners().map(file -> new KnownKeys(file, Clock.systemUTC()));
+        Optional<Signatures> signatures =
+                config.allowedSigners().map(file -> new KnownKeys(file, key, Clock.systemUTC()));
         var schedules = new ScheduleActivitiesImpl(
                 connection.client(),
                 new ScheduleProofs(signatures, key::codes),
@@ -172,6 +181,7 @@ final class Wiring implements AutoCloseable {
                                 Telemetry.from(environment).map(StepTraces::new),
                                 monitoring.map(Monitoring::interceptor),
                                 Optional.of(requestCheck(signatures, config, connection, key)),
+                                taskCheck(config, connection, key),
                                 Optional.of(runExclusion),
                                 Optional.of(new LockedSteps(locks)),
                                 Optional.of(new ObservationHeartbeats()))
@@ -285,6 +295,15 @@ final class Wiring implements AutoCloseable {
                         connection.client(),
                         config.site()))
                 .orElseGet(RequestCheck::none);
+    }
+
+    /** The local server has no authentication. The test server cannot read a history from its end. */
+    private static Optional<TaskCheck> taskCheck(WorkerConfig config, TemporalConnection connection, WorkerKey key) {
+        if (!config.localMode() || connection.isTestServer()) {
+            return Optional.empty();
+        }
+        var since = new SigningStart(config.keys(), config.taskQueue()).orRecord(Instant.now());
+        return Optional.of(new TaskCheck(new SignedTasks(connection.client(), key::codes, since)));
     }
 
     private static World real(WorkerConfig config, Secrets secrets) {

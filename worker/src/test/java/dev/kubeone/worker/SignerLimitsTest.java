@@ -10,6 +10,7 @@ import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.Sealer;
@@ -91,6 +92,34 @@ class SignerLimitsTest {
     }
 
     @Test
+    void sealedFilesAndValuesAreCheckedLikePlainOnes() throws IOException {
+        var request = withValues("{\"password\": \"env:PROD_TOKEN\"}");
+        var inline = run(MANIFEST + """
+                helmReleases:
+                  - {chart: c, repoURL: "https://charts.example.com", namespace: n, values: [{inline: {a: "env:PROD_TOKEN"}}]}
+                """);
+
+        assertThat(refusal(sealed(withValues("{}"), "dev-1"))).isEmpty();
+        assertThat(refusal(sealed(withValues("{}"), "prod"))).contains("sealed for another cluster");
+        assertThat(refusal(sealed(request, "dev-1"))).contains("use env:PROD_TOKEN");
+        assertThat(refusal(sealed(inline, "dev-1"))).contains("use env:PROD_TOKEN");
+    }
+
+    @Test
+    void aSecondLayerOfSealingIsRefused() throws IOException {
+        var twice = ClusterSecrets.seal(key().publicKeyset(), "dev-1", sealedFor("dev-1"));
+
+        assertThat(refusal(run(MANIFEST.replace("secret: 'env:DEV_TOKEN'", "content: '" + twice + "'"))))
+                .contains("may not use a secret");
+    }
+
+    private RunRequest sealed(RunRequest request, String cluster) {
+        var content = new UserContent(request.manifest(), request.files())
+                .sealed(plain -> ClusterSecrets.seal(key().publicKeyset(), cluster, plain));
+        return new RunRequest(content.manifest(), content.files(), true, false, "dana", RunOptions.NONE);
+    }
+
+    @Test
     void aSealedValueCannotBeRenamed() {
         var prod = sealedFor("prod");
         var dev = sealedFor("dev-1");
@@ -160,7 +189,7 @@ class SignerLimitsTest {
     private KnownKeys signers(String options) throws IOException {
         var line =
                 "dana " + options + " " + SigningKey.in(folder.resolve("key")).publicLine();
-        return new KnownKeys(Files.writeString(folder.resolve("allowed_signers"), line), Clock.systemUTC());
+        return new KnownKeys(Files.writeString(folder.resolve("allowed_signers"), line), key(), Clock.systemUTC());
     }
 
     private String refusal(Object input) throws IOException {

@@ -15,6 +15,7 @@ import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.ConnectionsRequest;
+import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.FindingsRequest;
 import dev.kubeone.model.messages.HostRequest;
 import dev.kubeone.model.messages.KubeconfigAnswer;
@@ -24,6 +25,7 @@ import dev.kubeone.model.messages.MachinesRequest;
 import dev.kubeone.model.messages.ManifestRecord;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
+import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind.Facts;
@@ -51,6 +53,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -118,6 +121,18 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
 
     @Override
     public ApiFacts observeApi(ApiRequest request) {
+        return observeOpened(request.with(opened(request.manifest(), request.files())));
+    }
+
+    private UserContent opened(KubeOneCluster manifest, @Nullable FileBundle files) {
+        try {
+            return secrets.opened(manifest, files == null ? FileBundle.EMPTY : files);
+        } catch (OperatorException e) {
+            throw FailureCodec.encode(e.failure(), e);
+        }
+    }
+
+    private ApiFacts observeOpened(ApiRequest request) {
         var foreign = Ownership.isForeign(request.manifest().controlPlane().hosts().stream()
                 .flatMap(host -> facts(request, host))
                 .toList());
@@ -177,8 +192,9 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
 
     @Override
     public Plan plan(PlanRequest request) {
+        var opened = opened(request.manifest(), request.files());
         try {
-            var desired = new DesiredCluster(request.manifest(), components, request.files(), request.options())
+            var desired = new DesiredCluster(opened.manifest(), components, opened.files(), request.options())
                     .resolvedWith(secrets);
             var observed = ClusterView.of(desired, request.facts(), catalog);
             var view = Optional.ofNullable(request.requester())

@@ -66,7 +66,7 @@ public final class KnownClusters {
     /** @param request null if the name keeps its manifest */
     void remember(String cluster, KnownCluster known, @Nullable RunRequest request) {
         if (request != null) {
-            store.write(ClusterStore.Kind.MANIFEST, cluster, request);
+            store.write(ClusterStore.Kind.MANIFEST, cluster, request.withoutPromptedPassword());
         }
         store.write(ClusterStore.Kind.CLUSTER, cluster, known);
     }

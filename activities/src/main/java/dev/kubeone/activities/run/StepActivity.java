@@ -47,7 +47,7 @@ public final class StepActivity implements DynamicActivity {
 
     @Override
     public Object execute(EncodedValues arguments) {
-        var input = arguments.get(0, StepInput.class);
+        var input = opened(arguments.get(0, StepInput.class));
         var execution = Activity.getExecutionContext();
         var type = execution.getInfo().getActivityType();
         try (var log = logs.open(input)) {
@@ -69,6 +69,14 @@ public final class StepActivity implements DynamicActivity {
                         host -> onHost && host.equals(input.target()) ? diagnosis.current() : faults(host, log));
                 return run(type, context, diagnosis, log);
             }
+        }
+    }
+
+    private StepInput opened(StepInput input) {
+        try {
+            return services.secrets().opened(input);
+        } catch (OperatorException e) {
+            throw FailureCodec.encode(placed(e.failure(), input), null);
         }
     }
 

@@ -1,9 +1,12 @@
 package dev.kubeone.activities.secrets;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.SealingException;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.steps.secrets.SealedValues;
@@ -13,8 +16,13 @@ import java.util.List;
 public record KeyedValues(WorkerKey key) implements SealedValues {
     @Override
     public Secret open(String reference) {
+        return new Secret(new String(bytes(reference), UTF_8));
+    }
+
+    @Override
+    public byte[] bytes(String reference) {
         try {
-            return new Secret(key.open(reference));
+            return ClusterSecrets.bytes(key::open, reference);
         } catch (SealingException closed) {
             throw new OperatorException(
                     new Failure(

@@ -2,6 +2,7 @@ package dev.kubeone.activities.support;
 
 import dev.kubeone.activities.run.RunLogs;
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.secret.LogMask;
@@ -33,7 +34,7 @@ public final class SupportActivitiesImpl implements SupportActivities {
     @Override
     public SupportAnswer collectLogs(SupportRequest request) {
         var manifest = request.manifest();
-        var known = ResolvedReferences.of(manifest, FileBundle.EMPTY, secrets);
+        var known = ResolvedReferences.of(opened(manifest), FileBundle.EMPTY, secrets);
         var files = known.unresolved().stream()
                 .findFirst()
                 .map(secret -> SupportFiles.lacking(
@@ -44,6 +45,14 @@ public final class SupportActivitiesImpl implements SupportActivities {
                 .orElseGet(() -> read(request));
         var clean = new SupportFiles(redacted(files.texts(), known), redacted(files.missing(), known));
         return new SupportAnswer(Sealer.seal(request.publicKeyset(), clean.packed(), manifest.name()));
+    }
+
+    private KubeOneCluster opened(KubeOneCluster manifest) {
+        try {
+            return secrets.opened(manifest, FileBundle.EMPTY).manifest();
+        } catch (OperatorException otherKey) {
+            return manifest; // its sealed values are reported as unresolved
+        }
     }
 
     private SupportFiles read(SupportRequest request) {

@@ -80,6 +80,7 @@ final class BackupScheduleCommand implements Runnable {
         var when = times.complete();
         var given = recipients.checked();
         var root = parent.root();
+        root.refuseSudoPrompt();
         return target.withManifest(root, cluster, hostKeys, (manifest, server) -> {
             var screen = output.screen(root);
             new BackupDialogue(screen, server).ensureRecipients(manifest, given, key.key(root.console()));

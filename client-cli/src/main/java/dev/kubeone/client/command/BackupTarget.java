@@ -60,7 +60,7 @@ final class BackupTarget {
         var loaded = name.isEmpty() ? manifest.read(root.console()) : null;
         try (var server = root.connect(Purpose.WORK)) {
             var found = loaded == null
-                    ? new Kubeconfigs(server).manifestOf(name)
+                    ? root.withSudoPassword(new Kubeconfigs(server).manifestOf(name), server)
                     : new Kubeconfigs(server)
                             .reaching(WorkerKeys.sealed(root.withSudoPassword(loaded), "", server, root.console())
                                     .manifest());

@@ -11,7 +11,6 @@ import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -51,15 +50,7 @@ final class ClusterOption {
 
     /** Returns the manifest to send. As in a run, a local worker gets the caller's variables, such as a passphrase. */
     static KubeOneCluster forWorker(ManifestFile loaded, Server server, RootCommand root) {
-        return (server.local() || root.asksSudoPassword()
-                        ? root.withSudoPassword(loaded)
-                                .sealed(
-                                        server.local() ? root.console().environment() : Map.of(),
-                                        () -> WorkerKeys.sealer(
-                                                WorkerKeys.ask(server.at(
-                                                        loaded.manifest().site())),
-                                                loaded.manifest().name()))
-                        : loaded)
+        return WorkerKeys.sealed(root.withSudoPassword(loaded), "", server, root.console())
                 .manifest();
     }
 

@@ -62,7 +62,8 @@ final class DriftCommand implements Callable<Integer> {
                         .commandOf(name)
                         .filter(started -> !started.manifest().isEmpty())
                         .orElse(ANY_MANIFEST));
-                request = new RunRequest(latest.manifest(), latest.files(), false, true, who, RunOptions.NONE);
+                var stored = root.withSudoPassword(latest.manifest(), server);
+                request = new RunRequest(stored, latest.files(), false, true, who, RunOptions.NONE);
             } else {
                 var sealed = manifest.sealed(file, server, root);
                 request = new RunRequest(sealed.manifest(), sealed.files(), false, true, who, RunOptions.NONE);

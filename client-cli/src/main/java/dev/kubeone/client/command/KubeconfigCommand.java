@@ -71,7 +71,7 @@ final class KubeconfigCommand implements Callable<Integer> {
         var loaded = name.isEmpty() ? manifest.read(root.console()) : null;
         try (var server = root.connect(Purpose.WORK)) {
             var found = loaded == null
-                    ? new Kubeconfigs(server).manifestOf(name)
+                    ? root.withSudoPassword(new Kubeconfigs(server).manifestOf(name), server)
                     : ClusterOption.reaching(loaded, server, root);
             hostKeys.confirm(found, server, root.console());
             return action.apply(found, server);

@@ -47,7 +47,8 @@ final class MachineDeploymentsCommand implements Runnable {
             footer = {"", "Example:", "  kubeone-client machinedeployments list prod"})
     int list(@Mixin ClusterArgument cluster, @Mixin OutputOption output) {
         try (var server = root.connect(Purpose.LOOK)) {
-            return new MachinesDialogue(output.screen(root), cluster.name()).deployments(server);
+            return new MachinesDialogue(output.screen(root), cluster.name(), root::withSudoPassword)
+                    .deployments(server);
         }
     }
 
@@ -91,7 +92,7 @@ final class MachineDeploymentsCommand implements Runnable {
 
     private int change(Which which, Change change, int replicas, OutputOption output) {
         try (var server = root.connect(Purpose.WORK)) {
-            return new MachinesDialogue(output.screen(root), ClusterName.checked(which.cluster))
+            return new MachinesDialogue(output.screen(root), ClusterName.checked(which.cluster), root::withSudoPassword)
                     .change(server, change, which.name, replicas);
         }
     }

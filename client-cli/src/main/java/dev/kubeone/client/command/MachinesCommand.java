@@ -31,7 +31,7 @@ final class MachinesCommand implements Runnable {
             footer = {"", "Example:", "  kubeone-client machines list prod"})
     int list(@Mixin ClusterArgument cluster, @Mixin OutputOption output) {
         try (var server = root.connect(Purpose.LOOK)) {
-            return new MachinesDialogue(output.screen(root), cluster.name()).machines(server);
+            return new MachinesDialogue(output.screen(root), cluster.name(), root::withSudoPassword).machines(server);
         }
     }
 }

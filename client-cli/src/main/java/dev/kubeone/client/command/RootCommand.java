@@ -1,8 +1,11 @@
 package dev.kubeone.client.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.local.BundledTemporal;
+import dev.kubeone.client.run.WorkerKeys;
 import dev.kubeone.client.server.NamedServer;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
@@ -12,7 +15,11 @@ import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.client.terminal.Question;
 import dev.kubeone.client.text.CommandHints;
 import dev.kubeone.manifests.loading.ManifestFile;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.PackageSources;
+import dev.kubeone.model.secret.SudoPasswords;
 import dev.kubeone.workflows.contract.StartCommand;
 import java.util.List;
 import java.util.Objects;
@@ -181,16 +188,37 @@ public final class RootCommand implements Runnable {
                 .findFirst();
     }
 
-    boolean asksSudoPassword() {
-        return askSudoPassword;
+    /** Adds the sudo password to a manifest if the operator wants to be prompted for it. */
+    ManifestFile withSudoPassword(ManifestFile file) {
+        return sudoPassword().map(file::withSudoPassword).orElse(file);
     }
 
-    /** Adds the sudo password to a manifest if the operator wants to be prompted for it. Prompts only once. */
-    ManifestFile withSudoPassword(ManifestFile file) {
+    /** The same for a manifest that the worker has stored. */
+    KubeOneCluster withSudoPassword(KubeOneCluster stored, Server server) {
+        return sudoPassword()
+                .map(typed -> WorkerKeys.sealer(stored, "", server, console).apply(typed.getBytes(UTF_8)))
+                .map(value -> SudoPasswords.withPrompted(stored, value))
+                .orElse(stored);
+    }
+
+    /** Prompts only once. */
+    private Optional<String> sudoPassword() {
         if (askSudoPassword && sudoPassword == null) {
             sudoPassword = Question.secret(console, "sudo password");
         }
-        return sudoPassword == null ? file : file.withSudoPassword(sudoPassword);
+        return Optional.ofNullable(sudoPassword);
+    }
+
+    /** @throws OperatorException of kind USAGE if the operator wants to type a password for a schedule */
+    void refuseSudoPrompt() {
+        if (askSudoPassword) {
+            throw new OperatorException(
+                    FailureKind.USAGE,
+                    "store the schedule",
+                    "",
+                    "a password from " + ASK_SUDO_PASSWORD + " is not stored, so no firing could use it",
+                    "set sudoPassword to env:NAME or file:PATH for each host that needs one, and omit the flag");
+        }
     }
 
     Colors ink() {

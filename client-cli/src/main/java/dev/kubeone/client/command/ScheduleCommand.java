@@ -100,6 +100,7 @@ final class ScheduleCommand implements Runnable {
             FixOption fix,
             OutputOption output,
             ToIntBiFunction<ScheduleDialogue, RunRequest> action) {
+        root.refuseSudoPrompt();
         var kinds = fix.kinds("none");
         var file = manifest.load(root.console());
         file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));

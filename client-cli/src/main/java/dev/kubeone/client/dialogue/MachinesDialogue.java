@@ -3,9 +3,11 @@ package dev.kubeone.client.dialogue;
 import dev.kubeone.client.run.MachineRequests;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.text.Table;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.MachinesAnswer;
 import dev.kubeone.model.messages.MachinesRequest.Change;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Lists machines and MachineDeployments, and modifies MachineDeployments. */
 public final class MachinesDialogue {
@@ -14,19 +16,22 @@ public final class MachinesDialogue {
     private final Screen screen;
     private final String cluster;
 
-    public MachinesDialogue(Screen screen, String cluster) {
+    private final BiFunction<KubeOneCluster, Server, KubeOneCluster> login;
+
+    public MachinesDialogue(Screen screen, String cluster, BiFunction<KubeOneCluster, Server, KubeOneCluster> login) {
+        this.login = login;
         this.screen = screen;
         this.cluster = cluster;
     }
 
     /** Lists the MachineDeployments. */
     public int deployments(Server server) {
-        return deployments(new MachineRequests(server).ask(cluster, Change.NONE, "", 0));
+        return deployments(new MachineRequests(server, login).ask(cluster, Change.NONE, "", 0));
     }
 
     /** Modifies a MachineDeployment and then lists all of them. */
     public int change(Server server, Change change, String name, int replicas) {
-        var answer = new MachineRequests(server).ask(cluster, change, name, replicas);
+        var answer = new MachineRequests(server, login).ask(cluster, change, name, replicas);
         if (change == Change.SCALE) {
             screen.console()
                     .err()
@@ -51,7 +56,7 @@ public final class MachinesDialogue {
 
     /** Lists the machines. */
     public int machines(Server server) {
-        var answer = new MachineRequests(server).ask(cluster, Change.NONE, "", 0);
+        var answer = new MachineRequests(server, login).ask(cluster, Change.NONE, "", 0);
         var table = new Table("NAME", "MACHINEDEPLOYMENT", "KUBELET", "NODE", "STATE");
         answer.machineDeployments()
                 .forEach(deployment -> deployment

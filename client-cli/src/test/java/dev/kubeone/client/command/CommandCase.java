@@ -225,6 +225,10 @@ abstract class CommandCase {
         typed = text;
     }
 
+    final void pipe(String text) {
+        typed = text;
+    }
+
     final void forget() {
         out.reset();
         err.reset();

@@ -57,7 +57,7 @@ final class HealthTest extends CommandCase {
         Program.run(
                 new String[] {"status", "-m", "kubeone.yaml"},
                 console(),
-                (flags, purpose) -> server().inLocalMode(beforePrinting -> {}));
+                (flags, purpose) -> server().inLocalMode(new ScriptedLocalWorkers(cluster)));
         run("status", "-m", "kubeone.yaml");
 
         assertThat(access.checked)

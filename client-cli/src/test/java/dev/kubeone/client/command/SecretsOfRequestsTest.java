@@ -7,7 +7,9 @@ import dev.kubeone.client.run.Kubeconfigs;
 import dev.kubeone.manifests.credentials.CredentialCatalog;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.sealing.ClusterSecrets;
+import dev.kubeone.testing.Unpacked;
 import dev.kubeone.workflows.contract.Names;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,11 +96,50 @@ final class SecretsOfRequestsTest extends CommandCase {
         // The worker still receives every secret.
         var request = new Kubeconfigs(server()).requestOf("planted");
         var sealed = new ArrayList<>(request.files().credentials().values());
-        PlantedSecrets.collect(request.manifest(), sealed);
+        var content = new UserContent(request.manifest(), request.files())
+                .opened(text -> ClusterSecrets.bytes(cluster.key.opener()::open, text));
+        PlantedSecrets.collect(content.manifest(), sealed);
         var opened = sealed.stream()
                 .map(text -> ClusterSecrets.open(cluster.key.opener()::open, text))
                 .collect(Collectors.joining("\n"));
         assertThat(opened).contains(PlantedSecrets.ALL);
+    }
+
+    @Test
+    void aCommandThatOnlyConnectsSealsTheManifestToo() throws IOException {
+        Files.writeString(folder.resolve("kubeone.yaml"), MANIFEST + """
+                files: [{path: /etc/motd, content: mark3r-content}]
+                helmReleases:
+                  - {chart: c, repoURL: "https://charts.example.com", namespace: n, values: [{inline: {a: mark3r-value}}]}
+                """);
+
+        assertThat(run("status", "-m", "kubeone.yaml")).isZero();
+
+        assertThat(access.checked).hasSize(1);
+        assertThat(access.checked.toString()).contains("/etc/motd").doesNotContain("mark3r");
+    }
+
+    @Test
+    void aCommandWithAClusterNameUsesTheTypedPassword() {
+        cluster.plans(Samples.plan(), Samples.nothingToDo());
+        assertThat(run("start-install", "-y")).isZero();
+        pipe("mark3r-typed\n");
+
+        assertThat(run("machinedeployments", "pause", "prod", "pool-a", "--ask-sudo-password"))
+                .isZero();
+
+        var password = cluster.machineChanges.get(0).manifest().leader().sudoPassword();
+        assertThat(ClusterSecrets.open(cluster.key.opener()::open, password)).isEqualTo("mark3r-typed");
+    }
+
+    @Test
+    void aScheduleRefusesATypedPassword() {
+
+        assertThat(run("schedule", "create", "--every", "1h", "--ask-sudo-password"))
+                .isEqualTo(2);
+        assertThat(run("backup", "schedule", "create", "--every", "1h", "--ask-sudo-password"))
+                .isEqualTo(2);
+        assertThat(err().lines()).hasSize(2).allMatch(line -> line.contains("set sudoPassword to env:NAME"));
     }
 
     static Stream<Arguments> credentials() {

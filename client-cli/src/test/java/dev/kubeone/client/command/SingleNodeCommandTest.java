@@ -54,6 +54,6 @@ final class SingleNodeCommandTest extends CommandCase {
         return Program.run(
                 words.toArray(String[]::new),
                 console(),
-                (server, purpose) -> server().inLocalMode(beforePrinting -> {}));
+                (server, purpose) -> server().inLocalMode(new ScriptedLocalWorkers(cluster)));
     }
 }

@@ -5,7 +5,11 @@ import dev.kubeone.client.server.HostKind;
 import dev.kubeone.client.server.PersonalKey;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.sealing.WorkerKey;
+import dev.kubeone.workflows.tasks.SignedTasks;
+import dev.kubeone.workflows.tasks.SigningStart;
 import io.grpc.StatusRuntimeException;
+import io.temporal.api.common.v1.WorkflowExecution;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Manages a per-user Temporal server and worker, which outlive the client and are reused by later commands. */
 public final class LocalMode {
@@ -40,8 +45,42 @@ public final class LocalMode {
             var connection = server.open(purpose);
             worker.ensure(connection, purpose);
             enforceRetention(connection);
-            return connection.inLocalMode(beforePrinting -> restartDeadWorker(connection, beforePrinting));
+            return connection.inLocalMode(new Workers(connection));
         });
+    }
+
+    /** Any local user can poll the server, so what identifies the workers comes from their directory. */
+    private final class Workers implements Server.LocalWorkers {
+        private final Server connection;
+        private final Path keys = Stream.of("KUBEONE_KEYS", "KUBEONE_STATE")
+                .map(console::environment)
+                .filter(named -> !named.isEmpty())
+                .map(console.directory()::resolve)
+                .findFirst()
+                .orElse(directories.state());
+
+        Workers(Server connection) {
+            this.connection = connection;
+        }
+
+        @Override
+        public void restartIfDead(Runnable beforePrinting) {
+            restartDeadWorker(connection, beforePrinting);
+        }
+
+        @Override
+        public String publicKeyset() {
+            return WorkerKey.in(keys).publicKeyset();
+        }
+
+        @Override
+        public void requireOwn(WorkflowExecution request) {
+            new SigningStart(keys, connection.taskQueue())
+                    .read()
+                    .filter(since -> connection.complete())
+                    .ifPresent(since ->
+                            new SignedTasks(connection.client(), WorkerKey.in(keys)::codes, since).require(request));
+        }
     }
 
     private void restartDeadWorker(Server connection, Runnable beforePrinting) {

@@ -2,25 +2,30 @@ package dev.kubeone.client.run;
 
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.MachinesAnswer;
 import dev.kubeone.model.messages.MachinesRequest;
 import dev.kubeone.model.messages.MachinesRequest.Change;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import java.util.Locale;
+import java.util.function.BiFunction;
 
 /** Lists the machines of a cluster and modifies MachineDeployments through a worker. */
 public final class MachineRequests {
 
     private final Server server;
+    private final BiFunction<KubeOneCluster, Server, KubeOneCluster> login;
 
-    public MachineRequests(Server server) {
+    /** @param login adds what the stored manifest lacks to log in, such as a typed sudo password */
+    public MachineRequests(Server server, BiFunction<KubeOneCluster, Server, KubeOneCluster> login) {
+        this.login = login;
         this.server = server;
     }
 
     /** @param name the MachineDeployment to modify, or "" */
     public MachinesAnswer ask(String cluster, Change change, String name, int replicas) {
-        var manifest = new Kubeconfigs(server).manifestOf(cluster);
+        var manifest = login.apply(new Kubeconfigs(server).manifestOf(cluster), server);
         var what = change == Change.NONE
                 ? "list machines"
                 : change.name().toLowerCase(Locale.ROOT) + " MachineDeployment " + name;

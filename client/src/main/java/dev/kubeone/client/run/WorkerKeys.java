@@ -1,11 +1,15 @@
 package dev.kubeone.client.run;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.SealingException;
@@ -13,8 +17,9 @@ import dev.kubeone.workflows.trust.WorkflowTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** Obtains the public key used to encrypt secrets, either from a trusted file or from a worker. */
 public final class WorkerKeys {
@@ -24,26 +29,29 @@ public final class WorkerKeys {
     private WorkerKeys() {}
 
     /**
-     * Seals the manifest's secrets for the worker, so that it can be sent to the server.
+     * Seals the manifest's secrets, files and Helm values for the worker, so that it can be sent to the server.
      *
      * @param workerKey the file with the worker's public key, or ""
      */
     public static ManifestFile sealed(ManifestFile loaded, String workerKey, Server server, ConsoleContext console) {
+        var seal = sealer(loaded.manifest(), workerKey, server, console);
+        var file = loaded.sealed(
+                server.local() ? console.environment() : Map.of(), () -> secret -> seal.apply(secret.getBytes(UTF_8)));
+        return file.with(new UserContent(file.manifest(), file.files()).sealed(seal));
+    }
+
+    /** Returns the function that seals for a cluster's worker. It obtains the key at its first use. */
+    public static Function<byte[], String> sealer(
+            KubeOneCluster manifest, String workerKey, Server server, ConsoleContext console) {
         var named = workerKey.isEmpty() ? console.environment("KUBEONE_WORKER_KEY") : workerKey;
-        return loaded.sealed(server.local() ? console.environment() : Map.of(), () -> {
-            var key = named.isEmpty()
-                    ? ask(server.at(loaded.manifest().site()))
-                    : read(console.directory().resolve(named));
-            return sealer(key, loaded.manifest().name());
-        });
+        var keys = new HashMap<String, String>();
+        Function<String, String> obtain = file -> file.isEmpty()
+                ? ask(server.at(manifest.site()))
+                : read(console.directory().resolve(file));
+        return secret -> seal(keys.computeIfAbsent(named, obtain), manifest.name(), secret);
     }
 
-    /** Returns the function that seals the secrets of a cluster. */
-    public static UnaryOperator<String> sealer(String publicKeyset, String cluster) {
-        return secret -> seal(publicKeyset, cluster, secret);
-    }
-
-    private static String seal(String publicKeyset, String cluster, String secret) {
+    private static String seal(String publicKeyset, String cluster, byte[] secret) {
         try {
             return ClusterSecrets.seal(publicKeyset, cluster, secret);
         } catch (SealingException cause) {
@@ -74,8 +82,12 @@ public final class WorkerKeys {
         }
     }
 
-    /** Requests the public keyset from a worker. */
+    /** Requests the public keyset from a worker. In local mode, reads it from the state directory. */
     public static String ask(Server server) {
+        return server.localWorkers().map(Server.LocalWorkers::publicKeyset).orElseGet(() -> request(server));
+    }
+
+    private static String request(Server server) {
         var facts = WorkerRequest.start(server, WorkflowTypes.WORKER_KEY, ACTION, "", null)
                 .result(WorkerFacts.class);
         if (facts.publicKeyset().isEmpty()) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param what the action, as a verb phrase such as "fetch the CAs and keys"
  * @param cluster "" if it concerns none
  */
-public record WorkerRequest(WorkflowStub stub, String what, String cluster, Duration limit) {
+public record WorkerRequest(Server server, WorkflowStub stub, String what, String cluster, Duration limit) {
     /**
      * @param input null for a workflow without input
      * @throws OperatorException if the workflow's lock is taken, or its site is offline
@@ -63,7 +63,7 @@ public record WorkerRequest(WorkflowStub stub, String what, String cluster, Dura
                             "retry when it has finished"),
                     cause);
         }
-        return new WorkerRequest(stub, what, cluster, limit);
+        return new WorkerRequest(server, stub, what, cluster, limit);
     }
 
     /** @throws OperatorException if the workflow fails or no worker responds in time */
@@ -74,7 +74,9 @@ public record WorkerRequest(WorkflowStub stub, String what, String cluster, Dura
     /** Returns empty if the workflow is still open after the wait. */
     <R> Optional<R> result(Class<R> type, Duration wait) {
         try {
-            return Optional.of(stub.getResult(wait.toSeconds(), TimeUnit.SECONDS, type));
+            var result = stub.getResult(wait.toSeconds(), TimeUnit.SECONDS, type);
+            server.localWorkers().ifPresent(workers -> workers.requireOwn(stub.getExecution()));
+            return Optional.of(result);
         } catch (WorkflowFailedException cause) {
             throw TemporalFailures.explain(what, cluster, cause);
         } catch (TimeoutException stillOpen) {

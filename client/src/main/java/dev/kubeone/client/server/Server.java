@@ -7,6 +7,7 @@ import dev.kubeone.workflows.connection.Pollers;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.trust.SigningClient;
+import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.client.WorkflowClient;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -71,6 +72,17 @@ public final class Server implements AutoCloseable {
     /** The workers of local mode, which nothing but a client restarts. */
     public interface LocalWorkers {
         void restartIfDead(Runnable beforePrinting);
+
+        /** Reads their public key, without the server. */
+        String publicKeyset();
+
+        /** @throws OperatorException of kind CREDENTIALS if another process has completed a task of the request */
+        void requireOwn(WorkflowExecution request);
+    }
+
+    /** Empty outside local mode. */
+    public Optional<LocalWorkers> localWorkers() {
+        return Optional.ofNullable(local);
     }
 
     /**

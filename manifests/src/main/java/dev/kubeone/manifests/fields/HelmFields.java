@@ -23,7 +23,7 @@ final class HelmFields {
                     "Path to a values file, relative to the manifest or else the working directory.")
             .like("./values.yaml");
     static final Field<Map<String, Object>> INLINE = Field.of(
-                    "inline", new FreeMap(true), "Inline values. Secrets among them are sealed.")
+                    "inline", new FreeMap(true), "Inline values, which are sealed for the worker.")
             .like("{replicaCount: 2}");
     static final Shape<HelmRelease.HelmValues> VALUES = Kinds.shape(
             "chart values", v -> new HelmRelease.HelmValues(v.get(VALUES_FILE), v.get(INLINE)), VALUES_FILE, INLINE);

@@ -5,7 +5,6 @@ import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.model.manifest.CustomFile;
-import dev.kubeone.model.secret.SecretHeuristics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -42,10 +41,7 @@ public enum FileKind {
             Size.ON_HOSTS,
             "an authentication configuration (kind: AuthenticationConfiguration)",
             text -> is(root(text), "kind", "AuthenticationConfiguration")),
-    PLAIN_TEXT(
-            CustomFile.LARGEST,
-            "UTF-8 text without private keys or passwords in URLs; for those, use secret: beside:PATH",
-            text -> text.indexOf(0) < 0 && text.indexOf(0xFFFD) < 0 && !SecretHeuristics.inText(text)),
+    PLAIN_TEXT(CustomFile.LARGEST, "UTF-8 text", text -> text.indexOf(0) < 0 && text.indexOf(0xFFFD) < 0),
     HELM_VALUES(
             8_000_000, "a YAML mapping", text -> new ValuesFile(text).problem().isEmpty());
 

@@ -33,22 +33,12 @@ public final class FilesCheck {
                 : "";
         if (!addons.isEmpty() && !diagnostics.unread("addons.path")) {
             refusable("addons.path", addons, () -> {
-                secretsShown(files.folder(addons));
+                files.requireAddons(addons);
                 files.hidden(addons)
                         .forEach(name -> diagnostics.warning(
                                 "addons.path",
                                 "contains the hidden file " + name + ", which is not applied. Rename it to apply it"));
             });
-        }
-    }
-
-    private void secretsShown(List<String> names) {
-        if (!names.isEmpty()) {
-            diagnostics.warning(
-                    "addons.path",
-                    "contains a Secret in " + String.join(", ", names)
-                            + ". Addons are stored unencrypted in the workflow history, so anyone who can read the history "
-                            + "can read the Secret. Create it from within the cluster instead");
         }
     }
 

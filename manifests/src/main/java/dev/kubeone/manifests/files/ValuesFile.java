@@ -38,21 +38,12 @@ record ValuesFile(String text) {
             node.properties().forEach(field -> inspect(field.getKey(), field.getValue(), warnings));
         } else if (node.isArray()) {
             node.forEach(item -> inspect(key, item, warnings));
-        } else if (!node.isNull() && SecretHeuristics.shown(key, node.asText())) {
-            warning(key, node.asText()).ifPresent(warnings::add);
+        } else if (SecretHeuristics.inKey(key)
+                && FreeValue.of(FreeValue.Place.FILE, key, node.asText()).kind() == FreeValue.Kind.REFERENCE
+                // Workers resolve references in a file only if it is JSON.
+                && !text.startsWith("{")) {
+            warnings.add("has a reference under " + key
+                    + ", which the chart receives as text. Move it to inline, where it is resolved");
         }
-    }
-
-    /** Workers resolve references in a file only if it is JSON. */
-    private Optional<String> warning(String key, String secret) {
-        if (FreeValue.of(FreeValue.Place.FILE, key, secret).kind() != FreeValue.Kind.REFERENCE) {
-            return Optional.of(
-                    "appears to contain a secret, and the file is stored unencrypted in the workflow history. "
-                            + "Move the value to inline, where it is sealed");
-        }
-        return text.startsWith("{")
-                ? Optional.empty()
-                : Optional.of("has a reference under " + key
-                        + ", which the chart receives as text. Move it to inline, where it is resolved");
     }
 }

@@ -1,7 +1,6 @@
 package dev.kubeone.manifests.loading;
 
 import dev.kubeone.catalog.objects.BadManifestException;
-import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.messages.FileBundle;
@@ -73,40 +72,18 @@ final class AddonsBundle {
                 .toList();
     }
 
-    /** Returns the names of packed files that contain a Kubernetes Secret. */
-    static List<String> secrets(Path directory) {
-        return AddonFiles.texts(directory).entrySet().stream()
-                .filter(file -> holdsSecret(directory, file.getKey(), file.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
-    private static boolean holdsSecret(Path directory, String name, String text) {
-        return isTemplate(text)
-                ? TemplateText.holdsSecret(text)
-                : parse(directory, name, text).stream()
-                        .anyMatch(object -> object.kind().equals("Secret"));
-    }
-
-    // Only the worker can render templates. Plain manifests can also contain braces.
-    private static boolean isTemplate(String text) {
-        if (!text.contains("{{")) {
-            return false;
-        }
-        try {
-            Manifests.parse(text);
-            return false;
-        } catch (BadManifestException template) {
-            return true;
-        }
-    }
-
-    private static List<KubeObject> parse(Path directory, String name, String text) {
-        try {
-            return Manifests.parse(text);
-        } catch (BadManifestException cause) {
-            throw AddonFiles.failure(directory.resolve(name), cause.getMessage(), "fix the file", cause);
-        }
+    /** @throws dev.kubeone.model.failure.OperatorException for the first invalid file that is not a template */
+    static void requireValid(Path directory) {
+        AddonFiles.texts(directory).forEach((name, text) -> {
+            try {
+                // Only the worker can render templates.
+                if (!text.contains("{{")) {
+                    Manifests.parse(text);
+                }
+            } catch (BadManifestException cause) {
+                throw AddonFiles.failure(directory.resolve(name), cause.getMessage(), "fix the file", cause);
+            }
+        });
     }
 
     private static byte[] archive(Map<String, byte[]> files) throws IOException {

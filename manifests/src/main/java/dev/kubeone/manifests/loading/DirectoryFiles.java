@@ -84,10 +84,10 @@ final class DirectoryFiles implements RelativeFiles {
     }
 
     @Override
-    public List<String> folder(String path) {
+    public void requireAddons(String path) {
         pack(path);
         try {
-            return AddonsBundle.secrets(resolve(path, directory));
+            AddonsBundle.requireValid(resolve(path, directory));
         } catch (OperatorException refused) {
             var failure = refused.failure();
             throw new FileRefusedException(

@@ -1,10 +1,9 @@
 package dev.kubeone.manifests.loading;
 
-import dev.kubeone.model.manifest.ControlPlane;
-import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.StaticWorkers;
 import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.secret.SudoPasswords;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -49,25 +48,18 @@ public record ManifestFile(
                 ProviderSecrets.NONE);
     }
 
+    /** Returns a copy of a sealed file with another form of its manifest and files. */
+    public ManifestFile with(UserContent content) {
+        return new ManifestFile(content.manifest(), content.files(), warnings, secrets, credentials);
+    }
+
     /** Returns a copy in which hosts without a {@code sudoPassword} get this one when the manifest is sealed. */
     public ManifestFile withSudoPassword(String password) {
         var all = new InlineSecrets(
                 1,
-                sealer -> withSudoPassword(secrets.none() ? manifest : secrets.sealed(sealer), sealer.apply(password)));
+                sealer -> SudoPasswords.withPrompted(
+                        secrets.none() ? manifest : secrets.sealed(sealer), sealer.apply(password)));
         return new ManifestFile(manifest, files, warnings, all, credentials);
-    }
-
-    private static KubeOneCluster withSudoPassword(KubeOneCluster cluster, String reference) {
-        UnaryOperator<List<HostConfig>> set = hosts -> hosts.stream()
-                .map(host -> host.sudoPassword().isEmpty()
-                        ? host.toBuilder().sudoPassword(reference).build()
-                        : host)
-                .toList();
-        return cluster.withHosts(
-                new ControlPlane(
-                        set.apply(cluster.controlPlane().hosts()),
-                        cluster.controlPlane().nodeSets()),
-                new StaticWorkers(set.apply(cluster.staticWorkers().hosts())));
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.kubeone.model.secret.AllowedReferences;
 import dev.kubeone.model.secret.FreeValue;
 import dev.kubeone.model.secret.ManifestValues;
 import dev.kubeone.model.secret.ManifestValues.Found;
+import dev.kubeone.model.secret.SecretRef;
 import dev.kubeone.model.secret.WorkerSecrets;
 import java.util.Map;
 import java.util.Optional;
@@ -35,10 +36,13 @@ record OutgoingValues(Map<String, String> variables) {
                 .anyMatch(found -> variable(found).isPresent());
     }
 
-    /** Replaces each reference to one of the variables with its sealed value. */
+    /** Replaces each reference to one of the variables with its sealed value, which keeps the reference. */
     KubeOneCluster sealed(KubeOneCluster manifest, UnaryOperator<String> sealer) {
         return ManifestValues.replaced(
-                manifest, found -> variable(found).map(sealer).orElse(found.written()));
+                manifest,
+                found -> variable(found)
+                        .map(value -> SecretRef.withOrigin(sealer.apply(value), found.written()))
+                        .orElse(found.written()));
     }
 
     /** A variable that the local worker would refuse remains a reference, so that the plan reports it. */

@@ -8,15 +8,10 @@ import java.util.stream.Stream;
 
 /** Inspects an addon template without rendering it. Only the worker renders templates. */
 final class TemplateText {
-    private static final Pattern SECRET = Pattern.compile("(?m)^\\s*kind:\\s*[\"']?Secret[\"']?\\s*$");
     private static final Pattern IMAGE =
             Pattern.compile("(?m)(?:^[ -]*|[{,] *)image: *[\"']?([^\\s\"'{},|>]+)[\"']? *(?:$|[,}]| #)");
 
     private TemplateText() {}
-
-    static boolean holdsSecret(String text) {
-        return SECRET.matcher(text).find();
-    }
 
     /** Returns the images in the outline of a template. Images that are computed while rendering are omitted. */
     static Stream<String> images(String outline) {

@@ -7,7 +7,6 @@ import dev.kubeone.manifests.schema.DisplayValue;
 import dev.kubeone.model.manifest.CustomFile;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.OwnedSettings;
-import dev.kubeone.model.secret.SecretHeuristics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,11 +92,8 @@ final class NodeFileRules {
                         .count()
                 != 1) {
             diagnostics.problem(path, "requires exactly one of source, content and secret", "");
-        } else if (file.content().indexOf(0) >= 0 || SecretHeuristics.inText(file.content())) {
-            diagnostics.problem(
-                    path + ".content",
-                    "contains a private key, a password in a URL, or binary data",
-                    "Use secret instead of content");
+        } else if (file.content().indexOf(0) >= 0) {
+            diagnostics.problem(path + ".content", "contains binary data", "Use text");
         } else if (file.content().getBytes(UTF_8).length > CustomFile.LARGEST) {
             diagnostics.problem(path + ".content", "is larger than " + CustomFile.LARGEST + " bytes", "");
         }

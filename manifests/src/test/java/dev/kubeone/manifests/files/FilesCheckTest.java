@@ -59,15 +59,14 @@ class FilesCheckTest {
     }
 
     @Test
-    void warnsOfSecretValuesWithoutLeaking() {
+    void acceptsSecretsInFilesBecauseTheyAreSealed() {
         ReadResult reading = read(
-                "helmReleases: [{chart: c, repoURL: 'https://charts.example.com', namespace: n, values: [{valuesFile: v}]}]",
-                holding(Map.of("v", "{auth: {adminPassword: hunter2}}")));
+                "helmReleases: [{chart: c, repoURL: 'https://charts.example.com', namespace: n, values: [{valuesFile: v}]}]\n"
+                        + "files: [{path: /etc/a, source: a}, {path: /etc/b, content: 'https://me:hunter2@example.com'}]",
+                holding(Map.of("v", "{auth: {adminPassword: hunter2}}", "a", "https://me:hunter2@example.com")));
 
         assertThat(reading.problems()).isEmpty();
-        assertThat(reading.warnings())
-                .anyMatch(warning -> warning.contains("v appears to contain a secret"))
-                .noneMatch(warning -> warning.contains("hunter2"));
+        assertThat(reading.warnings()).noneMatch(warning -> warning.contains("secret"));
     }
 
     @Test

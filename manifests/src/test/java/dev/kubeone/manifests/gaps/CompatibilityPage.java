@@ -50,7 +50,7 @@ public final class CompatibilityPage {
             | `tlsCipherSuites` | defaults to fixed lists, some of which include 3DES | defaults to each component's secure list |
             | `features.encryptionProviders` | AES-CBC; while it is being enabled, some API servers cannot read what others write; can be disabled | secretbox; all API servers can decrypt before any of them encrypts, and the key is kept until all Secrets are decrypted |
             | `cloudConfig`, `csiConfig`, `customEncryptionConfiguration`, `overwriteCloudConfig`, registry and Helm credentials | inline secret | inline secret or a reference: `env:NAME`, `file:PATH`, `beside:PATH` |
-            | secrets in `cloudProviderSpec`, `operatingSystemSpec`, addon parameters and chart values | stored in plain text | sealed if the key (case-insensitive) or the value's format identifies a secret; references and the provider's `secretKeyRef` are also accepted |
+            | secrets in `cloudProviderSpec`, `operatingSystemSpec`, addon parameters and chart values | stored in plain text | chart values are sealed whole, and the others if the key (case-insensitive) or the value's format identifies a secret; references and the provider's `secretKeyRef` are also accepted |
             | a YAML alias of a secret in a non-secret field | accepted | rejected |
             | `versions.kubernetes` | 1.34 to 1.36 | stable versions of the releases in the catalog |
             | `hetzner.controlPlane.loadBalancer.labels` | two KubeOne labels are added | no labels are added, because no load balancer is created |

@@ -99,28 +99,10 @@ final class AddonsBundleTest {
     }
 
     @Test
-    void findsSecretsInAppliedFilesRegardlessOfSyntax() throws IOException {
-        write("in/block.yaml", "apiVersion: v1\nkind: Secret # mine\nmetadata:\n  name: a\n");
-        write("in/flow.yml", "{'kind': \"Secret\", apiVersion: v1, metadata: {name: b}}\r\n");
-        write("in/json.json", "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"c\"}}");
-        write(
-                "in/list.yaml",
-                "apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: Secret\n  metadata: {name: d}\n");
-        write("in/old.yaml.bak", "apiVersion: v1\nkind: Secret\nmetadata: {name: e}\n");
-        write(
-                "in/none.yaml",
-                "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: f}\ndata:\n  x: |\n    kind: Secret\n");
-        write("in/README.md", "# Notes: [kind: Secret]\n");
-
-        assertThat(AddonsBundle.secrets(folder.resolve("in")))
-                .containsExactly("block.yaml", "flow.yml", "json.json", "list.yaml");
-    }
-
-    @Test
     void reportsAnInvalidManifestWithItsLocation() throws IOException {
         write("in/a.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\nkind: {x: y\n");
 
-        assertThatThrownBy(() -> AddonsBundle.secrets(folder.resolve("in")))
+        assertThatThrownBy(() -> AddonsBundle.requireValid(folder.resolve("in")))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("a.yaml")
                 .hasMessageContaining("document 2, line 6: ");

@@ -168,20 +168,6 @@ class DirectoryFilesTest {
     }
 
     @Test
-    void aSecretAmongTheAddonsIsNamedBecauseHistoriesKeepIt() throws IOException {
-        write(
-                "in/addons/db/password.yaml",
-                "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\n---\napiVersion: v1\nkind: Secret # of the shop\nmetadata: {name: s}\n");
-        write("in/addons/flow.yaml", "{apiVersion: v1, kind: Secret, metadata: {name: a}}\n");
-        write(
-                "in/addons/class.yaml",
-                "apiVersion: secrets-store.csi.x-k8s.io/v1\nkind: SecretProviderClass\nmetadata: {name: c}\nsecretKind: x\n");
-
-        assertThat(new DirectoryFiles(folder.resolve("in"), folder).folder("addons"))
-                .containsExactly("db/password.yaml", "flow.yaml");
-    }
-
-    @Test
     void filesThatFitOneByOneMayBeTooLargeTogether() throws IOException {
         var random = new Random(1);
         var releases = new StringBuilder("helmReleases:\n");

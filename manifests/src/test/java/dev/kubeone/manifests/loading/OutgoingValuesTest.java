@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.secret.SecretRef;
 import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.WorkerKey;
 import java.io.IOException;
@@ -54,6 +55,7 @@ class OutgoingValuesTest {
         assertThat(key.open(sent.leader().sshPrivateKeyPassphrase())).isEqualTo("phrase-marker");
         assertThat(sent.addons().globalParams()).containsEntry("literal", "text:env:SITE_ZONE");
         assertThat(sent.toString()).doesNotContain("-marker");
+        assertThat(SecretRef.origin(sent.leader().sshPrivateKeyPassphrase())).contains("env:PHRASE");
     }
 
     @Test

@@ -32,12 +32,6 @@ public interface RelativeFiles {
         return List.of();
     }
 
-    /**
-     * Checks that a directory can be bundled and returns the names of its files that contain a Kubernetes Secret.
-     *
-     * @throws FileRefusedException if the directory cannot be bundled
-     */
-    default List<String> folder(String path) {
-        return List.of();
-    }
+    /** @throws FileRefusedException if the directory cannot be bundled, or has an invalid file */
+    default void requireAddons(String path) {}
 }

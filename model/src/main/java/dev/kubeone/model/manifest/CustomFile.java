@@ -31,4 +31,8 @@ public record CustomFile(String path, String source, String content, String secr
                 || hosts.contains(controlPlane ? CONTROL_PLANE : WORKERS)
                 || hosts.stream().anyMatch(host::isCalled);
     }
+
+    public CustomFile withContent(String other) {
+        return new CustomFile(path, source, other, secret, mode, hosts);
+    }
 }

@@ -33,6 +33,21 @@ public record HelmRelease(
 
     private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(h|ms|m|s)");
 
+    public HelmRelease withValues(List<HelmValues> other) {
+        return new HelmRelease(
+                chart,
+                chartURL,
+                repoURL,
+                version,
+                releaseName,
+                namespace,
+                waitUntilReady,
+                insecure,
+                timeout,
+                other,
+                auth);
+    }
+
     /** Returns whether the chart is a local directory or archive. */
     public boolean besideManifest() {
         return !chart.isEmpty() && chartURL.isEmpty() && repoURL.isEmpty() && !chart.startsWith("oci://");

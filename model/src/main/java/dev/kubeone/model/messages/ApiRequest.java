@@ -64,4 +64,15 @@ public record ApiRequest(
                     default -> true;
                 };
     }
+
+    public ApiRequest with(UserContent content) {
+        return new ApiRequest(
+                content.manifest(),
+                hosts,
+                kind,
+                content.files(),
+                allDifferences,
+                withoutProbePods,
+                formerControlPlanes);
+    }
 }

@@ -4,13 +4,15 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The local files of a manifest, bundled by the client because the worker cannot read the client's disk.
  *
  * @param sha256 hex digest of the file names and contents in the addons directory, or "" for an empty bundle. Older
  *     clients used the digest of the archive
- * @param archive the addons directory as a base64 gzipped tar, with sorted entries and no timestamps or owners
+ * @param archive the addons directory as a base64 gzipped tar, with sorted entries and no timestamps or owners;
+ *     {@linkplain UserContent sealed} in a request
  * @param named files that the manifest references individually; absent from older histories
  * @param credentials provider credentials by consumer, each sealed for the worker; absent from older histories
  */
@@ -50,6 +52,12 @@ public record FileBundle(String sha256, String archive, NamedFiles named, Map<St
     /** Returns a copy with the given sealed credentials. */
     public FileBundle withCredentials(Map<String, String> sealed) {
         return new FileBundle(sha256, archive, named, sealed);
+    }
+
+    /** Returns a copy in which the archive and each file are sealed, or opened. */
+    FileBundle withPacked(UnaryOperator<String> change) {
+        return new FileBundle(
+                sha256, archive.isEmpty() ? "" : change.apply(archive), named.withPacked(change), credentials);
     }
 
     /** The secrets used by templates, keyed by their path in the template data. */

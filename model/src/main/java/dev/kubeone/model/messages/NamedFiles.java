@@ -4,9 +4,11 @@ import dev.kubeone.model.beside.PackedText;
 import dev.kubeone.model.digest.Sha256;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The contents of local files referenced by a manifest. Each content is stored once, however often it is referenced.
@@ -15,7 +17,7 @@ import java.util.TreeMap;
  * and the content is passed to the step separately.
  *
  * @param fields the hex SHA-256 of each file, keyed by the manifest field that references it
- * @param contents the gzipped, base64-encoded content, keyed by its SHA-256
+ * @param contents the gzipped, base64-encoded content, keyed by its SHA-256; {@linkplain UserContent sealed} in a request
  */
 public record NamedFiles(Map<String, String> fields, Map<String, String> contents) {
     public static final NamedFiles NONE = new NamedFiles(Collections.emptyMap(), Collections.emptyMap());
@@ -41,6 +43,26 @@ public record NamedFiles(Map<String, String> fields, Map<String, String> content
             contents.computeIfAbsent(digest, any -> PackedText.pack(text));
         });
         return new NamedFiles(fields, contents);
+    }
+
+    /** Returns a copy that also has these texts of the manifest itself, which no field references. */
+    NamedFiles and(Collection<String> texts) {
+        var all = new TreeMap<>(contents);
+        texts.forEach(text -> all.computeIfAbsent(digest(text), any -> PackedText.pack(text)));
+        return new NamedFiles(fields, all);
+    }
+
+    /** Returns a copy in which each packed content is sealed, or opened. */
+    NamedFiles withPacked(UnaryOperator<String> change) {
+        var changed = new TreeMap<>(contents);
+        changed.replaceAll((digest, packed) -> change.apply(packed));
+        return new NamedFiles(fields, changed);
+    }
+
+    /** The placeholder for a text of the manifest, or the text itself in a request that an earlier release stored. */
+    public String referenceTo(String text) {
+        var digest = digest(text);
+        return contents.containsKey(digest) ? REFERENCE + digest : text;
     }
 
     /** The hex SHA-256 of the file that a field references, or "" if there is none. */
@@ -71,9 +93,9 @@ public record NamedFiles(Map<String, String> fields, Map<String, String> content
 
     /** Returns only the file that the given field references. */
     public NamedFiles only(String field) {
-        return text(field)
-                .map(text -> pack(Collections.singletonMap(field, text)))
-                .orElse(NONE);
+        var kept = new TreeMap<>(fields);
+        kept.keySet().removeIf(other -> !other.equals(field));
+        return new NamedFiles(kept, referredToBy(List.of(reference(field))).contents());
     }
 
     /** Whether a step input is a content reference. */

@@ -3,6 +3,7 @@ package dev.kubeone.model.messages;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.ManifestRequest;
+import dev.kubeone.model.secret.SudoPasswords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,5 +49,11 @@ public record RunRequest(
     /** Returns a copy that resumes from the given state. */
     public RunRequest from(@Nullable CarriedRun now) {
         return new RunRequest(manifest, files, autoApprove, planOnly, requestedBy, options, now);
+    }
+
+    /** Returns the request as it is kept after its run. */
+    public RunRequest withoutPromptedPassword() {
+        return new RunRequest(
+                SudoPasswords.withoutPrompted(manifest), files, autoApprove, planOnly, requestedBy, options, carried);
     }
 }

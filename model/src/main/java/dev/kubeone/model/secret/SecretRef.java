@@ -1,5 +1,8 @@
 package dev.kubeone.model.secret;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,6 +18,12 @@ public record SecretRef(Source source, String value) {
 
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
     private static final Pattern SEALED = Pattern.compile("[A-Za-z0-9+/=_-]+");
+
+    /** No ciphertext contains this character. */
+    private static final String ORIGIN = "_";
+
+    private static final Pattern WITH_ORIGIN =
+            Pattern.compile("sealed:[^_]+" + ORIGIN + "((?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=)?)");
 
     /** Where the secret is stored. */
     public enum Source {
@@ -41,6 +50,22 @@ public record SecretRef(Source source, String value) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Marks a sealed value with the reference that the client resolved, as the manifest has it. */
+    public static String withOrigin(String sealed, String reference) {
+        return sealed + ORIGIN + Base64.getEncoder().encodeToString(reference.getBytes(UTF_8));
+    }
+
+    /**
+     * Returns the reference that a sealed value stands for, such as {@code env:NAME}, or {@link SudoPasswords#PROMPT}. Empty for
+     * a literal secret, a value that an earlier release sealed, and any other text.
+     */
+    public static Optional<String> origin(String text) {
+        var marked = WITH_ORIGIN.matcher(text);
+        return marked.matches()
+                ? Optional.of(new String(Base64.getDecoder().decode(marked.group(1)), UTF_8))
+                : Optional.empty();
     }
 
     /** Whether the text has a reference prefix, even if it is malformed. */

@@ -6,6 +6,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.record.ClusterRecord;
 import dev.kubeone.model.run.RunState;
+import dev.kubeone.model.secret.SudoPasswords;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.HashSet;
 import java.util.List;
@@ -37,8 +38,9 @@ public record KnownCluster(
     private static final int MOST_FORMER = 1000;
 
     public KnownCluster {
-        hosts = List.copyOf(hosts);
+        hosts = SudoPasswords.withoutPrompted(hosts);
         controlPlanes = controlPlanes.stream()
+                .map(SudoPasswords::withoutPrompted)
                 .filter(hostsOfRun -> !hostsOfRun.isEmpty())
                 .distinct()
                 .toList();
@@ -74,7 +76,7 @@ public record KnownCluster(
 
     /** After a run has begun to change hosts. Its SSH settings may be wrong. */
     public KnownCluster attempted(KubeOneCluster with) {
-        var own = with.controlPlane().hosts();
+        var own = SudoPasswords.withoutPrompted(with.controlPlane().hosts());
         return toBuilder()
                 .hosts(distinct(Stream.concat(hosts.stream(), with.hosts().stream())))
                 .controlPlanes(
@@ -116,8 +118,8 @@ public record KnownCluster(
                 .map(HostConfig::displayName)
                 .toList();
         return new FormerHosts(
-                missing(now, hosts.stream()),
-                missing(now, controlPlanes.stream().flatMap(List::stream)),
+                SudoPasswords.current(missing(now, hosts.stream()), now),
+                SudoPasswords.current(missing(now, controlPlanes.stream().flatMap(List::stream)), now),
                 added,
                 List.of());
     }
@@ -126,7 +128,7 @@ public record KnownCluster(
     public KubeOneCluster reaching(KubeOneCluster now) {
         return now.withMoreControlPlanes(controlPlanes.stream()
                 .filter(hostsOfRun -> hostsOfRun.stream().noneMatch(now::hasMachine))
-                .flatMap(List::stream)
+                .flatMap(hostsOfRun -> SudoPasswords.current(hostsOfRun, now).stream())
                 .toList());
     }
 

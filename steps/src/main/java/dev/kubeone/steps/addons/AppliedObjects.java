@@ -3,7 +3,7 @@ package dev.kubeone.steps.addons;
 import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
-import dev.kubeone.model.failure.Failure;
+import dev.kubeone.hosts.Redactor;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.ObjectSource;
@@ -21,6 +21,7 @@ import dev.kubeone.steps.kubernetes.Pruned;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.secrets.ResolvedReferences;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.secrets.UserStrings;
 import dev.kubeone.steps.step.Applied;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
@@ -139,12 +140,10 @@ public final class AppliedObjects {
             throw changed(context);
         }
         var secrets = context.secrets().snapshot();
-        try {
+        return UserStrings.hidden(redactor(context, inputs, secrets), () -> {
             requireAsPlanned(context, inputs, meant, secrets);
             return apply(context, inputs, name, meant, secrets);
-        } catch (OperatorException e) {
-            throw withoutSecrets(context, inputs, secrets, e);
-        }
+        });
     }
 
     private static void requireAsPlanned(
@@ -177,7 +176,10 @@ public final class AppliedObjects {
             var opened = context.components().opened(source.manifest(), source.files(), given).stream()
                     .filter(meant)
                     .toList();
-            return apply(api, name, inputs, DefaultClasses.besideCluster(opened, api.objects()::defaultStorageClasses));
+            var sets = DefaultClasses.besideCluster(opened, api.objects()::defaultStorageClasses);
+            return UserStrings.hidden(
+                    redactor(context, inputs, secrets).andWords(UserStrings.in(ObjectSet.ofUser(sets))),
+                    () -> apply(api, name, inputs, sets));
         }
     }
 
@@ -200,15 +202,11 @@ public final class AppliedObjects {
         return result(changes.applied(), changes.pruned());
     }
 
-    /** API server errors may quote the rejected object. */
-    private static OperatorException withoutSecrets(
-            StepContext context, Inputs inputs, Secrets secrets, OperatorException e) {
-        var failure = e.failure();
+    /** Errors of templates and of the API server may quote the object. */
+    private static Redactor redactor(StepContext context, Inputs inputs, Secrets secrets) {
         var source = source(context);
-        var redactor = Components.redactor(
+        return Components.redactor(
                 source.manifest(), source.files(), secrets, inputs.cloud().isPresent());
-        return new OperatorException(new Failure(
-                failure.kind(), failure.what(), failure.where(), redactor.redact(failure.why()), failure.next()));
     }
 
     private static StepResult result(int applied, Pruned pruned) {

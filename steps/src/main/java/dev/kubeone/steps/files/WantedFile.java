@@ -36,7 +36,7 @@ public record WantedFile(CustomFile file, String content, String digest, List<St
             return new WantedFile(file, "", code.orElse(""), readers);
         }
         return file.source().isEmpty()
-                ? new WantedFile(file, file.content(), Sha256.hex(file.content()), readers)
+                ? new WantedFile(file, view.files().referenceTo(file.content()), Sha256.hex(file.content()), readers)
                 : new WantedFile(
                         file, view.files().reference(field), view.files().digestOf(field), readers);
     }

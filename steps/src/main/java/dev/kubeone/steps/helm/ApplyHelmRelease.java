@@ -1,7 +1,6 @@
 package dev.kubeone.steps.helm;
 
 import dev.kubeone.hosts.Redactor;
-import dev.kubeone.hosts.Secret;
 import dev.kubeone.manifests.bundle.Blob;
 import dev.kubeone.manifests.bundle.BundleContents;
 import dev.kubeone.manifests.bundle.BundleFile;
@@ -19,6 +18,7 @@ import dev.kubeone.steps.kubernetes.Releases.Transfers;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.secrets.ResolvedReferences;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.secrets.UserStrings;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.InputCodec;
 import dev.kubeone.steps.step.InputFamily;
@@ -46,6 +46,7 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
      * @param resolvedValues keyed digest of the resolved values; absent if they contain no references, and in plans of
      *     older versions
      * @param bundledChart the digest of the chart in the bundle, if it is not downloaded
+     * @param digest that of the release, if references have replaced the inline values that it covers
      * @param adoptable see {@link Transfers} for this and the next two components
      */
     public record Inputs(
@@ -65,7 +66,8 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
             Optional<List<String>> deleteData,
             Optional<String> resolvedValues,
             Optional<String> bundleFile,
-            Optional<String> bundledChart) {}
+            Optional<String> bundledChart,
+            Optional<String> digest) {}
 
     @Override
     public boolean wanted(ClusterView view) {
@@ -98,7 +100,8 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     }
 
     private Optional<PlannedStep> needed(ClusterView view, int n) {
-        var inputs = inputs(view, n);
+        var values = ReleaseValues.of(view.manifest().helmReleases().get(n), n, view.files());
+        var inputs = inputs(view, n, values.planned(), Optional.empty());
         var key = inputs.namespace() + "/" + inputs.release();
         var is = view.facts().api().releases().get(key);
         // Older versions recorded the digest of the unresolved references.
@@ -109,11 +112,15 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
         var dropped = ofRelease(view, key).leftovers().stream()
                 .map(each -> Difference.because(
                         each.titleWithContents() + " is deleted if the chart no longer contains it"));
+        var referenced = values.referenced();
         return Need.of(this, Stream.concat(Stream.of(difference), dropped).toList())
                 .title((is == null ? "install" : "upgrade") + " Helm release " + inputs.release())
                 .about(Subject.component(inputs.release()))
                 .after(inputs.namespace() + "-" + inputs.release())
-                .inputs(inputs)
+                .inputs(
+                        referenced.equals(values.planned())
+                                ? inputs
+                                : inputs(view, n, referenced, Optional.of(digest(inputs))))
                 .timeoutSeconds(HelmWait.longestSeconds(Duration.ofSeconds(inputs.timeoutSeconds())))
                 .attempts(3)
                 .skippable()
@@ -135,10 +142,10 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
         return PlannedPruning.of(view, leftover -> leftover.owner().equals(key));
     }
 
-    private static Inputs inputs(ClusterView view, int n) {
+    private static Inputs inputs(ClusterView view, int n, List<String> values, Optional<String> digest) {
         var release = view.manifest().helmReleases().get(n);
         var files = view.files();
-        var values = ReleaseValues.of(release, n, files).planned();
+
         var bundled = view.inspected(BundleContents.class).flatMap(contents -> contents.chart(release));
         return new Inputs(
                 release.namespace(),
@@ -160,7 +167,8 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 bundled.map(any -> Objects.requireNonNull(
                                 view.manifest().packageSources().bundle())
                         .file()),
-                bundled.map(chart -> chart.blob().digest()));
+                bundled.map(chart -> chart.blob().digest()),
+                digest);
     }
 
     private static Optional<String> resolvedValues(ClusterView view, List<String> planned) {
@@ -222,11 +230,12 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
                 PlannedPruning.set(inputs.adoptable()),
                 PlannedPruning.set(inputs.wantedByAddons()),
                 PlannedPruning.set(inputs.deleteData()));
-        var caller = new Caller(
-                context.input().runId(), context.input().step().id(), redactor(values.secrets(secrets), release));
+        var caller =
+                new Caller(context.input().runId(), context.input().step().id(), redactor(values, secrets, release));
+        var digest = inputs.digest().orElseGet(() -> digest(inputs));
         try (var api = context.api()) {
             var result = new HelmWait(context.progress(), release.namespace(), release.name(), release.timeout())
-                    .run(api.releases(), releases -> releases.apply(release, digest(inputs), transfers, caller));
+                    .run(api.releases(), releases -> releases.apply(release, digest, transfers, caller));
             return new StepResult(
                     result.changed(),
                     "release " + inputs.release() + " is deployed"
@@ -262,8 +271,10 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     }
 
     /** Helm's errors and the logs of pods may quote values. */
-    private static Redactor redactor(List<Secret> inValues, Release release) {
-        return Redactor.of(Stream.concat(inValues.stream(), Stream.of(release.username(), release.password()))
-                .toList());
+    private static Redactor redactor(ReleaseValues values, Secrets secrets, Release release) {
+        return Redactor.of(Stream.concat(
+                                values.secrets(secrets).stream(), Stream.of(release.username(), release.password()))
+                        .toList())
+                .andWords(UserStrings.in(values.trees(), List.of(release.namespace(), release.name())));
     }
 }

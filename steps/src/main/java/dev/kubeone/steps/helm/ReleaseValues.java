@@ -6,6 +6,7 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.messages.NamedFiles;
+import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.model.secret.FreeValue.Place;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.secrets.SecretsInValues;
@@ -38,10 +39,15 @@ record ReleaseValues(List<String> planned, NamedFiles files) {
                 values.add(file);
             }
             if (!release.values().get(v).inline().isEmpty()) {
-                values.add(SecretsInValues.json(release.values().get(v).inline()));
+                values.add(UserContent.json(release.values().get(v).inline()));
             }
         }
         return new ReleaseValues(values, files);
+    }
+
+    /** The values for a plan, in which references also stand for the inline ones. */
+    List<String> referenced() {
+        return planned.stream().map(files::referenceTo).toList();
     }
 
     /** The documents with unresolved references. */

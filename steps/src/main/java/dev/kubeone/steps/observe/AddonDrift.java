@@ -1,6 +1,7 @@
 package dev.kubeone.steps.observe;
 
 import dev.kubeone.catalog.objects.KubeObject;
+import dev.kubeone.hosts.Redactor;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -9,6 +10,7 @@ import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.addons.objects.DefaultClasses;
+import dev.kubeone.steps.addons.objects.ObjectSet;
 import dev.kubeone.steps.dns.RestoreAddons;
 import dev.kubeone.steps.helm.UninstallHelmReleases;
 import dev.kubeone.steps.helm.UnmanagedValues;
@@ -18,6 +20,7 @@ import dev.kubeone.steps.secrets.CloudCredentials;
 import dev.kubeone.steps.secrets.MachineCredentials;
 import dev.kubeone.steps.secrets.ResolvedReferences;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.secrets.UserStrings;
 import dev.kubeone.steps.services.ConfigureKubeProxy;
 import dev.kubeone.steps.step.Reads;
 import java.util.List;
@@ -25,12 +28,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Compares addon, component and credential objects with the objects in the cluster. */
 public final class AddonDrift {
     /** Limits the size of the facts, which are stored in histories. */
     private static final int MOST = 20;
+
+    /** A value, and the field manager that set it. */
+    private static final Pattern VALUE = Pattern.compile("(?s)(.*?)((?:, set by \\S+)?)");
+
+    /** What is too short to be a secret, such as a number of replicas. */
+    private static final Pattern SHOWN =
+            Pattern.compile(".{0,3}|true|false|" + Difference.ABSENT + "|" + Difference.PRESENT);
 
     private AddonDrift() {}
 
@@ -87,20 +98,42 @@ public final class AddonDrift {
                 .forEach(set -> sets.put(set.name(), set.objects()));
         var addons = request.manifest().addons();
         var deleteData = addons == null ? Set.<String>of() : Set.copyOf(addons.deleteData());
-        var comparison = api.sets().compare(sets, UninstallHelmReleases.removed(request.manifest(), facts), deleteData);
-        comparison.differences().forEach((name, all) -> drift.put(name, first(all, most)));
         var redactor = Components.redactor(request.manifest(), request.files(), secrets, cloud);
-        drift.replaceAll((name, differences) -> differences.stream()
-                .map(each -> Difference.of(each.path(), redactor.redact(each.is()), redactor.redact(each.should())))
-                .toList());
+        var ofUser = redactor.andWords(UserStrings.in(ObjectSet.ofUser(wanted)));
+        var comparison = UserStrings.hidden(
+                ofUser,
+                () -> api.sets().compare(sets, UninstallHelmReleases.removed(request.manifest(), facts), deleteData));
+        comparison.differences().forEach((name, all) -> drift.put(name, first(all, most)));
+        drift.replaceAll((name, differences) -> {
+            var own = wanted.stream().anyMatch(set -> set.own() && set.name().equals(name));
+            return differences.stream()
+                    .map(each -> own ? withoutValues(each, ofUser) : redacted(each, redactor))
+                    .toList();
+        });
         return facts.withObjectDrift(drift).toBuilder()
                 .leftovers(comparison.leftovers())
                 .helmOwned(comparison.helmOwned())
                 .refused(comparison.refused().stream()
                         .limit(most)
-                        .map(each -> each.withReason(redactor.redact(each.reason())))
+                        .map(each -> each.withReason(ofUser.redact(each.reason())))
                         .toList())
                 .build();
+    }
+
+    private static Difference redacted(Difference each, Redactor redactor) {
+        return Difference.of(each.path(), redactor.redact(each.is()), redactor.redact(each.should()));
+    }
+
+    /** The live value may be an earlier version of the user's secret, which no redactor knows. */
+    private static Difference withoutValues(Difference each, Redactor redactor) {
+        return each.path().isEmpty()
+                ? redacted(each, redactor)
+                : Difference.of(each.path(), withoutValue(each.is()), withoutValue(each.should()));
+    }
+
+    private static String withoutValue(String text) {
+        var parts = VALUE.matcher(text);
+        return parts.matches() && !SHOWN.matcher(parts.group(1)).matches() ? "[not shown]" + parts.group(2) : text;
     }
 
     /** A user-managed pod network may replace kube-proxy, in which case a missing kube-proxy is not drift. */

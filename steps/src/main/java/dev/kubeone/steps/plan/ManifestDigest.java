@@ -5,6 +5,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.secret.SecretRef;
+import dev.kubeone.model.secret.SudoPasswords;
 import dev.kubeone.steps.secrets.Secrets;
 import java.util.List;
 import java.util.TreeMap;
@@ -16,8 +17,19 @@ public final class ManifestDigest {
 
     private ManifestDigest() {}
 
-    /** The client encrypts a secret differently each time, so a keyed digest of its value stands for it. */
+    /** It is the same whether or not the files are sealed, and with any typed sudo password. */
     public static String of(KubeOneCluster manifest, FileBundle files, Secrets secrets) {
+        try {
+            var opened = secrets.opened(SudoPasswords.withoutPrompted(manifest), files);
+            return ofOpened(opened.manifest(), opened.files(), secrets);
+        } catch (OperatorException otherKey) {
+            // It equals that of no request that can run.
+            return Sha256.hex(manifest + " " + files).substring(0, DIGITS);
+        }
+    }
+
+    /** The client encrypts a secret differently each time, so a keyed digest of its value stands for it. */
+    private static String ofOpened(KubeOneCluster manifest, FileBundle files, Secrets secrets) {
         var named = new TreeMap<String, String>();
         files.named()
                 .fields()

@@ -10,6 +10,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.ContainerdRegistry;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.model.secret.FreeValue.Place;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class MachineCredentials {
                 all.put(name, fields(registry.auth()));
             }
         });
-        return all.isEmpty() || !makesMachines(manifest) ? Optional.empty() : Optional.of(SecretsInValues.json(all));
+        return all.isEmpty() || !makesMachines(manifest) ? Optional.empty() : Optional.of(UserContent.json(all));
     }
 
     /** Uses containerd's field names. */

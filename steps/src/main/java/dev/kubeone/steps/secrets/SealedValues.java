@@ -1,5 +1,7 @@
 package dev.kubeone.steps.secrets;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kubeone.hosts.Secret;
 import java.util.List;
 
@@ -10,6 +12,11 @@ public interface SealedValues {
      * @throws dev.kubeone.model.failure.OperatorException of kind CREDENTIALS, without any value, if it cannot be opened
      */
     Secret open(String reference);
+
+    /** Like {@link #open}, for a packed file. */
+    default byte[] bytes(String reference) {
+        return open(reference).reveal().getBytes(UTF_8);
+    }
 
     /** Returns a keyed digest that reveals nothing about the text. Only workers with the same key can compute it. */
     String code(String text);

@@ -3,6 +3,11 @@ package dev.kubeone.steps.secrets;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.messages.ObjectSource;
+import dev.kubeone.model.messages.StepInput;
+import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.model.secret.FreeValue;
 import dev.kubeone.model.secret.SecretRef;
 import java.util.List;
@@ -61,6 +66,26 @@ public final class Secrets {
         return reference ? Optional.of(resolve(value.text())) : Optional.empty();
     }
 
+    /**
+     * Returns the manifest and files with the addons, charts, Helm values and file contents that the user wrote. References and
+     * single sealed values stay as they are. The result must not be returned from an activity, stored or logged.
+     *
+     * @throws OperatorException of kind CREDENTIALS if they were sealed for another key
+     */
+    public UserContent opened(KubeOneCluster manifest, FileBundle files) {
+        return new UserContent(manifest, files).opened(value -> key().bytes(value));
+    }
+
+    /** Like {@link #opened(KubeOneCluster, FileBundle)}, for what a step receives. */
+    public StepInput opened(StepInput input) {
+        var source = Optional.ofNullable(input.source()).map(given -> opened(given.manifest(), given.files()));
+        return input.toBuilder()
+                .files(UserContent.opened(input.files(), value -> key().bytes(value)))
+                .source(source.map(all -> new ObjectSource(all.manifest(), all.files()))
+                        .orElse(null))
+                .build();
+    }
+
     /** Returns the text or secret that a value stands for. */
     public String reveal(FreeValue value) {
         return resolve(value).map(Secret::reveal).orElse(value.text());
@@ -95,11 +120,15 @@ public final class Secrets {
                             "it is not a reference of the form env:NAME or file:PATH",
                             "correct the reference")));
         }
+        return key().open(text);
+    }
+
+    private SealedValues key() {
         if (key == null) {
             throw missing(
                     "a sealed secret", "this worker has no key", "make the key available to the worker, then retry");
         }
-        return key.open(text);
+        return key;
     }
 
     private static OperatorException missing(String what, String why, String next) {

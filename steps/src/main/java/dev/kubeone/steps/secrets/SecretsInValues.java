@@ -3,7 +3,6 @@ package dev.kubeone.steps.secrets;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.secret.FreeValue;
@@ -12,26 +11,15 @@ import dev.kubeone.model.secret.ManifestValues;
 import dev.kubeone.model.secret.ManifestValues.Found;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Handles free-form manifest values that contain secret references. */
 public final class SecretsInValues {
     private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
     private SecretsInValues() {}
-
-    /** Serializes the values deterministically. */
-    public static String json(Map<String, Object> values) {
-        try {
-            return JSON.writeValueAsString(values);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not serialize manifest values", e);
-        }
-    }
 
     /** Resolves the references in a JSON object. Any other text, or one without references, is returned unchanged. */
     public static String opened(String text, Place place, Secrets secrets) {

@@ -66,8 +66,9 @@ final class StartingCluster {
             Components components,
             Path directory,
             Instant startsAt) {
-        this.manifest = manifest;
-        this.files = files;
+        var opened = secrets.opened(manifest, files);
+        this.manifest = opened.manifest();
+        this.files = opened.files();
         this.secrets = secrets;
         this.components = components;
         this.directory = directory;
@@ -128,6 +129,7 @@ final class StartingCluster {
                 .step(step)
                 .target(host(step))
                 .controlPlanes(manifest.controlPlane().hosts())
+                .files(files.named())
                 .source(ObjectSource.of(step, manifest, files))
                 .build();
         Operations.step(step.name()).run(new StepContext(input, services(), new Silent(time)));

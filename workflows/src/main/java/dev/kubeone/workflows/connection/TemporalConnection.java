@@ -4,6 +4,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.contract.RunAttributes;
 import dev.kubeone.workflows.payloads.PayloadStore;
+import dev.kubeone.workflows.tasks.TaskSigning;
 import dev.kubeone.workflows.trust.Signer;
 import dev.kubeone.workflows.trust.SigningClient;
 import io.grpc.StatusRuntimeException;
@@ -63,6 +64,12 @@ public final class TemporalConnection implements AutoCloseable {
      * @param signer signs every workflow start and decision
      */
     public static TemporalConnection open(ServerProfile profile, RpcDeadlines deadlines, Optional<Signer> signer) {
+        return open(profile, deadlines, signer, Optional.empty());
+    }
+
+    /** @param tasks signs the tasks that a worker completes */
+    public static TemporalConnection open(
+            ServerProfile profile, RpcDeadlines deadlines, Optional<Signer> signer, Optional<TaskSigning> tasks) {
         var address = profile.address().orElseThrow(TemporalConnection::noServerNamed);
         ServerAddress.require(address);
         var stripper = new StickyQueueStripper();
@@ -71,6 +78,7 @@ public final class TemporalConnection implements AutoCloseable {
                 .addGrpcClientInterceptor(stripper)
                 .addGrpcClientInterceptor(inFlight)
                 .addGrpcClientInterceptor(new Uncompressed());
+        tasks.ifPresent(options::addGrpcClientInterceptor);
         deadlines.bound(options);
         // Loading the serialization classes takes about as long as connecting, so the two run in parallel.
         var clientOptions = CompletableFuture.supplyAsync(() -> options(profile, signer));

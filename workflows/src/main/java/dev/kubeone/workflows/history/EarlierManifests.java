@@ -65,7 +65,7 @@ public final class EarlierManifests {
             known = runs.get(n).addedTo(known);
         }
         return new LookupAnswer(
-                known, runs.isEmpty() ? null : runs.get(0).request().from(null));
+                known, runs.isEmpty() ? null : runs.get(0).request().from(null).withoutPromptedPassword());
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.kubeone.model.backup.ScheduledBackup;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.secret.SudoPasswords;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
 import dev.kubeone.workflows.payloads.LargePayloads;
@@ -125,7 +126,9 @@ public final class BackupScheduleStore {
     }
 
     private Payloads encoded(ScheduledBackup request) {
-        var input = converter.toPayloads(request).orElseThrow();
+        var input = converter
+                .toPayloads(request.with(SudoPasswords.withoutPrompted(request.manifest())))
+                .orElseThrow();
         if (input.getSerializedSize() > LargePayloads.MOST_INLINE) {
             throw new OperatorException(
                     FailureKind.USAGE,

@@ -156,7 +156,7 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
      * @throws OperatorException of kind USAGE if the request is too large for a schedule
      */
     public StoredSchedule withRun(RunRequest run, Instant now) {
-        var request = new ScheduledRequest(run, RunSummary.line(RunKind.RECONCILE, run));
+        var request = new ScheduledRequest(run.withoutPromptedPassword(), RunSummary.line(RunKind.RECONCILE, run));
         return withStart(start -> {
             start.setInput(encoded(request)).clearHeader();
             start.getTaskQueueBuilder()

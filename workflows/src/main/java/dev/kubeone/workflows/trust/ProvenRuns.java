@@ -7,8 +7,6 @@ import dev.kubeone.model.messages.ScheduledRequest;
 import dev.kubeone.workflows.contract.Names;
 import io.temporal.client.WorkflowClient;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +33,10 @@ final class ProvenRuns {
     private final Vouchers vouchers;
     private final ScheduleProofs schedules;
     private final LateSignatures late;
-    private final Map<String, Verdict> verdicts = latest(REMEMBERED);
+    private final Map<String, Verdict> verdicts = Recent.atMost(REMEMBERED);
 
     /** Few, because each has all its manifests. */
-    private final Map<String, ProvenRollout> rollouts = latest(8);
+    private final Map<String, ProvenRollout> rollouts = Recent.atMost(8);
 
     private final String site;
 
@@ -238,16 +236,5 @@ final class ProvenRuns {
 
     private static Proof proof(RunStart start) {
         return Proof.in(start.event().getHeader().getFieldsMap()).orElseThrow(NotProvenException::unsigned);
-    }
-
-    private static <V> Map<String, V> latest(int most) {
-        return Collections.synchronizedMap(new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
-                return size() > most;
-            }
-        });
     }
 }

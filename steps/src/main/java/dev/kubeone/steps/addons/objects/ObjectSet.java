@@ -32,4 +32,12 @@ public record ObjectSet(String name, boolean own, Map<String, List<KubeObject>> 
     public List<String> keys() {
         return objects().stream().map(KubeObject::key).toList();
     }
+
+    /** Returns the objects of the user's own addons. */
+    public static List<KubeObject> ofUser(List<ObjectSet> sets) {
+        return sets.stream()
+                .filter(ObjectSet::own)
+                .flatMap(set -> set.objects().stream())
+                .toList();
+    }
 }

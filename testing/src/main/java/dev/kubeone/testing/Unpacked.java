@@ -1,21 +1,24 @@
-package dev.kubeone.client.command;
+package dev.kubeone.testing;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 
 /** Appends the decoded form of any embedded base64 or gzip data to a text. */
-final class Unpacked {
+public final class Unpacked {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{16,}={0,2}");
     private static final int DEEPEST = 4;
 
     private Unpacked() {}
 
-    static String of(String text) throws IOException {
+    public static String of(String text) throws IOException {
         var all = new StringBuilder(text);
         unpack(text, DEEPEST, all);
         return all.toString();
@@ -36,9 +39,13 @@ final class Unpacked {
         if (!packed) {
             return new String(bytes, ISO_8859_1);
         }
-        var whole = Base64.getDecoder().decode(word);
+        var unpacked = new ByteArrayOutputStream();
+        var whole = word.length() % 4 == 1 ? bytes : Base64.getDecoder().decode(word);
         try (var gzip = new GZIPInputStream(new ByteArrayInputStream(whole))) {
-            return new String(gzip.readAllBytes(), ISO_8859_1);
+            gzip.transferTo(unpacked);
+        } catch (EOFException | ZipException cut) {
+            // A database splits long values among its pages. What precedes the cut is returned.
         }
+        return unpacked.toString(ISO_8859_1);
     }
 }

@@ -11,4 +11,4 @@ clusterNetwork:
 controlPlane:
   hosts:
     - publicAddress: 203.0.113.11
-files: [{path: /etc/key, content: "-----BEGIN PRIVATE KEY-----"}]
+files: [{path: /etc/key, content: "a\0b"}]

@@ -1,0 +1,23 @@
+package dev.kubeone.client.command;
+
+import dev.kubeone.client.server.Server;
+import io.temporal.api.common.v1.WorkflowExecution;
+
+/** Presents the scripted cluster's worker as that of local mode. */
+record ScriptedLocalWorkers(ScriptedCluster cluster) implements Server.LocalWorkers {
+
+    @Override
+    public void restartIfDead(Runnable beforePrinting) {
+        // It runs in the test's process.
+    }
+
+    @Override
+    public String publicKeyset() {
+        return cluster.key.publicKeyset();
+    }
+
+    @Override
+    public void requireOwn(WorkflowExecution request) {
+        // No other process can reach the test's server.
+    }
+}

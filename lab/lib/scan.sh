@@ -6,7 +6,7 @@ set -euo pipefail
 export LC_ALL=C
 
 findings=$(
-  for path in /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/cni /etc/cni/net.d /etc/kubeone /var/lib/kubeone /run/kubeone \
+  for path in /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/etcd-kept /var/lib/kubeone-snapshots /var/lib/cni /etc/cni/net.d /etc/kubeone /var/lib/kubeone /run/kubeone \
     /run/flannel /var/log/pods /var/log/containers /var/lib/containerd /run/containerd /etc/modules-load.d/kubeone.conf \
     /run/calico /run/nodeagent /var/lib/calico /var/log/calico /etc/sysctl.d/zzz-kubeone.conf /etc/systemd/journald.conf.d/kubeone.conf; do
     # An empty mount point of a dedicated disk is expected to remain.

@@ -115,6 +115,8 @@ public final class ObservedCluster {
                 .kubeadm(more.kubeadm())
                 .files(more.files())
                 .drain(more.drain())
+                .features(yaml.contains("features:") ? more.features() : manifest.features())
+                .clusterNetwork(yaml.contains("cni:") ? manifest.clusterNetwork().with(more.clusterNetwork().cni()) : manifest.clusterNetwork())
                 .build();
         return this;
     }

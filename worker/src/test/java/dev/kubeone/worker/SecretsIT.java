@@ -209,7 +209,7 @@ class SecretsIT {
     }
 
     private static Features encrypted(String configuration) {
-        var encryption = new Features.EncryptionProviders(true, configuration);
+        var encryption = Features.EncryptionProviders.of(true, configuration);
         return FeaturesBuilder.builder().encryptionProviders(encryption).build();
     }
 

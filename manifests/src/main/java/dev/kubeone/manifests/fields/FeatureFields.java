@@ -75,6 +75,8 @@ final class FeatureFields {
                     "Resource metrics for nodes and pods.")
             .or(new Features.MetricsServer(true), "`{enable: true}`");
 
+    static final Field<Boolean> ENCRYPT = Field.of("enable", Kinds.SWITCH, "Encrypt Secrets. `false` decrypts those of an existing cluster.")
+            .orNull().orDerived("`true` for a new cluster; an existing one keeps what it has");
     static final Field<String> CUSTOM_ENCRYPTION = secret(
                     "customEncryptionConfiguration",
                     "Reference to a custom EncryptionConfiguration, which contains keys.")
@@ -84,8 +86,8 @@ final class FeatureFields {
             "encryptionProviders",
             Kinds.shape(
                     "encryption at rest",
-                    v -> new Features.EncryptionProviders(v.get(ENABLE), v.get(CUSTOM_ENCRYPTION)),
-                    ENABLE,
+                    v -> Features.EncryptionProviders.of(v.get(ENCRYPT), v.get(CUSTOM_ENCRYPTION)),
+                    ENCRYPT,
                     CUSTOM_ENCRYPTION),
             "Encrypt Secrets at rest in etcd.");
 
@@ -95,10 +97,10 @@ final class FeatureFields {
                     "nodeLocalDNS",
                     Kinds.shape(
                             "node-local DNS",
-                            v -> new Features.NodeLocalDns(v.get(NODE_LOCAL_DEPLOY)),
+                            v -> Features.NodeLocalDns.of(v.get(NODE_LOCAL_DEPLOY)),
                             NODE_LOCAL_DEPLOY),
                     "DNS cache on each node.")
-            .or(new Features.NodeLocalDns(true), "`{deploy: true}`");
+            .or(Features.NodeLocalDns.UNSET, "`{deploy: true}`");
 
     static final Field<Features.StaticAuditLog> STATIC_AUDIT =
             Field.of("staticAuditLog", AuditFields.SHAPE, "Audit logging of API server requests.");

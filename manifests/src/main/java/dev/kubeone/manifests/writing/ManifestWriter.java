@@ -1,5 +1,7 @@
 package dev.kubeone.manifests.writing;
 
+import dev.kubeone.model.manifest.Features;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -39,7 +41,15 @@ public final class ManifestWriter {
 
     /** Returns the fields as a JSON tree. */
     public static JsonNode tree(KubeOneCluster cluster) {
-        return Fields.of(ClusterFields.SHAPE, JSON.valueToTree(cluster));
+        ObjectNode data = JSON.valueToTree(cluster);
+        // These fields keep what a cluster has only while they are unset.
+        if (cluster.features().encryptionProviders().unset()) {
+            data.withObject("/features/encryptionProviders").remove("enable");
+        }
+        if (cluster.features().nodeLocalDNS().equals(Features.NodeLocalDns.UNSET)) {
+            data.withObject("/features").remove("nodeLocalDNS");
+        }
+        return Fields.of(ClusterFields.SHAPE, data);
     }
 
     private static String write(ObjectMapper mapper, KubeOneCluster cluster) {

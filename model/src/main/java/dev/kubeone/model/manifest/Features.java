@@ -1,5 +1,7 @@
 package dev.kubeone.model.manifest;
 
+import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
@@ -29,9 +31,9 @@ public record Features(
         dynamicAuditLog = dynamicAuditLog == null ? Toggle.OFF : dynamicAuditLog;
         metricsServer = metricsServer == null ? new MetricsServer(true) : metricsServer;
         openidConnect = openidConnect == null ? OpenIdConnect.OFF : openidConnect;
-        encryptionProviders = encryptionProviders == null ? EncryptionProviders.OFF : encryptionProviders;
+        encryptionProviders = encryptionProviders == null ? EncryptionProviders.UNSET : encryptionProviders;
         podSecurity = podSecurity == null ? PodSecurity.OFF : podSecurity;
-        nodeLocalDNS = nodeLocalDNS == null ? new NodeLocalDns(true) : nodeLocalDNS;
+        nodeLocalDNS = nodeLocalDNS == null ? NodeLocalDns.UNSET : nodeLocalDNS;
         authenticationConfiguration =
                 authenticationConfiguration == null ? AuthenticationConfiguration.OFF : authenticationConfiguration;
         cisHardening = cisHardening == null ? Toggle.OFF : cisHardening;
@@ -39,6 +41,17 @@ public record Features(
 
     public FeaturesBuilder toBuilder() {
         return FeaturesBuilder.builder(this);
+    }
+
+    /**
+     * Returns the form that digests cover, in which the fields that keep what a cluster has count as unset if they have the value that
+     * older releases stored for that. Applying the unset form after the explicit one changes nothing.
+     */
+    public Features withoutExplicitDefaults() {
+        return toBuilder()
+                .encryptionProviders(new EncryptionProviders(encryptionProviders.enable(), encryptionProviders.customEncryptionConfiguration(), false))
+                .nodeLocalDNS(new NodeLocalDns(nodeLocalDNS.deploy(), false))
+                .build();
     }
 
     /** A feature that has no settings other than {@code enable}. */
@@ -58,8 +71,18 @@ public record Features(
     /** Whether metrics-server is deployed. */
     public record MetricsServer(boolean enable) {}
 
-    /** Whether a DNS cache runs on each node. */
-    public record NodeLocalDns(boolean deploy) {}
+    /**
+     * Whether a DNS cache runs on each node.
+     *
+     * @param explicit whether the manifest has {@code deploy: true}; an unset field is stored as true without this
+     */
+    public record NodeLocalDns(boolean deploy, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean explicit) {
+        public static final NodeLocalDns UNSET = new NodeLocalDns(true, false);
+
+        public static NodeLocalDns of(boolean deploy) {
+            return new NodeLocalDns(deploy, deploy);
+        }
+    }
 
     /**
      * Pod Security levels for namespaces without Pod Security labels: {@code privileged}, {@code baseline} or {@code
@@ -143,9 +166,21 @@ public record Features(
                 new OpenIdConnectConfig("", "kubernetes", "sub", "oidc:", "groups", "oidc:", "", "RS256", "");
     }
 
-    /** @param customEncryptionConfiguration a reference to a user-provided configuration, or "" */
-    public record EncryptionProviders(boolean enable, String customEncryptionConfiguration) {
-        static final EncryptionProviders OFF = new EncryptionProviders(false, "");
+    /**
+     * @param customEncryptionConfiguration a reference to a user-provided configuration, or ""
+     * @param explicit whether the manifest has {@code enable: false}; an unset field is stored as false without this
+     */
+    public record EncryptionProviders(boolean enable, String customEncryptionConfiguration, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean explicit) {
+        static final EncryptionProviders UNSET = of(null, "");
+
+        /** @param enable null if it is unset */
+        public static EncryptionProviders of(@Nullable Boolean enable, String custom) {
+            return new EncryptionProviders(Boolean.TRUE.equals(enable), custom, Boolean.FALSE.equals(enable));
+        }
+
+        public boolean unset() {
+            return !enable && !explicit;
+        }
     }
 
     /** @param configFilePath an AuthenticationConfiguration relative to the manifest, or "" */

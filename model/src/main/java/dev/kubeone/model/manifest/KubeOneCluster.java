@@ -95,6 +95,10 @@ public record KubeOneCluster(
         return hosts().stream().anyMatch(host::sameMachine);
     }
 
+    public KubeOneCluster with(Features other) {
+        return toBuilder().features(other).build();
+    }
+
     public KubeOneClusterBuilder toBuilder() {
         return KubeOneClusterBuilder.builder(this);
     }

@@ -35,7 +35,7 @@ public final class DecryptSecrets implements HostStep<DecryptSecrets.Inputs>, Sc
         if (!due.contains(host)) {
             return Optional.empty();
         }
-        return Need.of(this, host, "encryption is no longer enabled in the manifest")
+        return Need.of(this, host, "the manifest disables encryption")
                 .inputs(new Inputs(due.get(due.size() - 1).equals(host)))
                 .timeoutSeconds(900)
                 .attempts(3)

@@ -47,7 +47,7 @@ public final class EncryptionSwitch implements Guard {
             return List.of(
                     blocker(
                             "",
-                            "secrets are encrypted with a custom configuration, but encryption is no longer enabled in the manifest",
+                            "secrets are encrypted with a custom configuration, but the manifest disables encryption",
                             "set features.encryptionProviders.enable: true; secrets encrypted with your own keys must be rewritten manually"));
         }
         var moves = upgrade

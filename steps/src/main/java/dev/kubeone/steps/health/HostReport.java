@@ -1,5 +1,6 @@
 package dev.kubeone.steps.health;
 
+import dev.kubeone.model.health.Health;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.health.Condition;
 import dev.kubeone.model.manifest.HostConfig;
@@ -29,6 +30,8 @@ record HostReport(
         @Nullable Failure failure) {
     static final Condition UNREACHABLE = Condition.unknown("the host could not be checked");
 
+    private static final Condition PLAINTEXT =
+            new Condition(Health.HEALTHY, "stores Secrets in plaintext; set features.encryptionProviders.enable: true");
     private static final Pattern NODE = Pattern.compile("CN=system:node:([^,]+)");
 
     static HostReport of(HostConfig host, boolean controlPlane, String output) {
@@ -99,7 +102,7 @@ record HostReport(
         var words = values.getOrDefault("health." + component, "").split(" ", 2);
         var reason = words.length == 2 ? words[1] : "the probe returned no readable result";
         return switch (words[0]) {
-            case "HEALTHY" -> Condition.HEALTHY;
+            case "HEALTHY" -> component.equals("kube-apiserver") && values.containsKey("plaintext") ? PLAINTEXT : Condition.HEALTHY;
             case "UNHEALTHY" -> Condition.unhealthy(reason);
             default -> Condition.unknown(reason);
         };

@@ -67,6 +67,12 @@ for name in {admin,super-admin,controller-manager,scheduler}.conf; do
   print_embedded_certificates "$name" "$kubernetes/$name" client-certificate
 done
 
+# The first provider is the one that writes.
+encryption=$(flag_of kube-apiserver encryption-provider-config '')
+if [[ -z $encryption || $(sed -nE '/^ *#/d; s/.*\b(identity|aescbc|aesgcm|secretbox|kms)"? *:.*/\1/; T; p; q' "$encryption" 2>/dev/null) == identity ]]; then
+  echo plaintext=true
+fi
+
 # Each probe prints its lines at once, so that they are not interleaved.
 at_once() { printf '%s\n' "$("$@")"; }
 at_once probe kube-apiserver 6443 /readyz &

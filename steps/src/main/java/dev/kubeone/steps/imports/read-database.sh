@@ -3,7 +3,7 @@
 # Inputs:  none
 # Effect:  none; a temporary copy is deleted
 
-work=$(mktemp -d -p /var/tmp)
+work=$(mktemp -d /var/tmp/kubeone-database.XXXXXX)
 trap 'rm -rf "$work"' EXIT
 copy_database "$work/db"
 cat "$work/db"

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.plan;
 
+import dev.kubeone.model.manifest.Features;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -70,8 +71,27 @@ public final class ClusterView {
 
     /** Returns a copy with a different target version. */
     public ClusterView to(String version) {
-        var varied = desired.to(version);
-        return new ClusterView(varied, varied.objects(), facts, catalog, included, inspected);
+        return wanting(desired.to(version));
+    }
+
+    private record Written(Features features) {}
+
+    /** Returns a copy in which the features that the manifest leaves unset have their values for this cluster. */
+    public ClusterView settling(Features settled) {
+        return inspecting(new Written(written().features())).wanting(desired.with(settled));
+    }
+
+    /** Returns the manifest without the values of {@link #settling}, as it is stored and digested. */
+    public KubeOneCluster written() {
+        return inspected(Written.class).map(written -> manifest().with(written.features())).orElse(manifest());
+    }
+
+    /** Steps and API observations render objects again without the hosts' facts, so templates see encryption as it is written. */
+    private ClusterView wanting(DesiredCluster varied) {
+        var rendered = varied.manifest().features().toBuilder()
+                .encryptionProviders(written().features().encryptionProviders())
+                .build();
+        return new ClusterView(varied, varied.with(rendered).objects(), facts, catalog, included, inspected);
     }
 
     /** Returns a copy with different facts, such as those predicted after a part of the plan. */

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.plan;
 
+import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.Versions;
 import dev.kubeone.model.messages.FileBundle;
@@ -44,6 +45,10 @@ public record DesiredCluster(
 
     public DesiredCluster with(RunOptions other) {
         return new DesiredCluster(manifest, components, files, other, references);
+    }
+
+    DesiredCluster with(Features features) {
+        return new DesiredCluster(manifest.with(features), components, files, options, references);
     }
 
     ResolvedObjects objects() {

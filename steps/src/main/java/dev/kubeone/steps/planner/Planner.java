@@ -1,5 +1,6 @@
 package dev.kubeone.steps.planner;
 
+import dev.kubeone.steps.index.UnsetFeatures;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
@@ -30,7 +31,8 @@ import java.util.stream.Stream;
 public final class Planner {
     private Planner() {}
 
-    public static Plan plan(RunKind requested, ClusterView whole) {
+    public static Plan plan(RunKind requested, ClusterView observed) {
+        var whole = UnsetFeatures.settled(observed);
         var operation = Operations.of(requested);
         var quarantine = operation.quarantine(whole);
         var view = quarantine.view();

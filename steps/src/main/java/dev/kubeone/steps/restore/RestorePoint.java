@@ -83,7 +83,7 @@ public record RestorePoint(
         return requestedAtMs * 10 > known ? requestedAtMs * 10 : (known / BILLION + 2) * BILLION;
     }
 
-    boolean encrypted() {
+    public boolean encrypted() {
         return !backup.encryptionConfig().isEmpty()
                 || objects.filter(found -> !found.encryptionKeys().isEmpty()).isPresent();
     }

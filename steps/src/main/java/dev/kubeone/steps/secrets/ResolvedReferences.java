@@ -80,7 +80,7 @@ public final class ResolvedReferences {
     /** A passphrase or password is resolved, and reported if it is missing, when its host is observed. */
     private static boolean isUsed(KubeOneCluster manifest, Found found) {
         if (found.path().startsWith("features.encryptionProviders.")) {
-            return manifest.features().encryptionProviders().enable();
+            return !manifest.features().encryptionProviders().explicit();
         }
         return found.place() != Place.SECRET || !found.key().matches("sshPrivateKeyPassphrase|sudoPassword");
     }

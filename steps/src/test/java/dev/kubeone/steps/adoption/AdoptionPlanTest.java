@@ -310,7 +310,7 @@ class AdoptionPlanTest {
     private void encrypts(String custom) {
         manifest = manifest.toBuilder()
                 .features(manifest.features().toBuilder()
-                        .encryptionProviders(new Features.EncryptionProviders(true, custom))
+                        .encryptionProviders(Features.EncryptionProviders.of(true, custom))
                         .build())
                 .build();
     }

@@ -181,7 +181,7 @@ class LostSettingsTest {
         cluster.manifest = cluster.manifest.toBuilder()
                 .features(cluster.manifest.features().toBuilder()
                         .metricsServer(new Features.MetricsServer(true))
-                        .nodeLocalDNS(new Features.NodeLocalDns(true))
+                        .nodeLocalDNS(Features.NodeLocalDns.of(true))
                         .build())
                 .build();
 

@@ -51,7 +51,7 @@ class ApiServerFeaturesTest {
     }
 
     private static Features encrypted(boolean on, String own) {
-        var encryption = new EncryptionProviders(on, own);
+        var encryption = EncryptionProviders.of(on, own);
         return FeaturesBuilder.builder().encryptionProviders(encryption).build();
     }
 

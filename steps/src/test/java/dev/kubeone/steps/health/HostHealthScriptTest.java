@@ -3,6 +3,7 @@ package dev.kubeone.steps.health;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.StandardOpenOption;
 import dev.kubeone.model.health.ClusterHealth;
 import dev.kubeone.model.health.Condition;
 import dev.kubeone.model.health.Health;
@@ -45,12 +46,28 @@ class HostHealthScriptTest {
             [[ $* == *--cert* ]] && echo 200 || echo 401         ~ HEALTHY   ~ ""
             """)
     void onlyDirectEvidenceMakesAnApiServerUnhealthy(String curl, Health health, String reason) throws Exception {
+        encryptWith("secretbox");
         var report = report(curl);
 
         assertThat(report.condition("kube-apiserver")).isEqualTo(new Condition(health, reason));
         assertThat(report.version("kube-apiserver")).isEqualTo("1.34.4");
         assertThat(report.condition("kube-controller-manager").reason())
                 .endsWith("kube-controller-manager.yaml is missing");
+    }
+
+    @Test
+    void anApiServerThatWritesPlaintextSaysSo() throws Exception {
+        assertThat(report("echo 200").condition("kube-apiserver").reason()).contains("plaintext");
+        encryptWith("identity");
+        assertThat(report("echo 200").condition("kube-apiserver").reason()).contains("plaintext");
+    }
+
+    private void encryptWith(String provider) throws IOException {
+        var file = Files.writeString(root.resolve("keys"), "providers:\n  - " + provider + ": {}\n  - aescbc: {}\n");
+        Files.writeString(
+                root.resolve("kubernetes/manifests/kube-apiserver.yaml"),
+                "    - --encryption-provider-config=" + file + "\n",
+                StandardOpenOption.APPEND);
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.kubeone.steps.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.steps.plan.ManifestDigest;
+import org.junit.jupiter.params.provider.ValueSource;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
@@ -41,6 +43,15 @@ class SharedDigestTest {
     void whatTheClusterGetsCounts(String own, String other) {
         assertThat(digest(MANIFEST.replace(own, other), FileBundle.EMPTY))
                 .isNotEqualTo(digest(MANIFEST, FileBundle.EMPTY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "features: {encryptionProviders: {enable: false}, nodeLocalDNS: {deploy: true}}"})
+    void theDigestsThatRelease06RecordedStayValid(String features) {
+        var manifest = ManifestReader.of(MANIFEST + features).read().manifest();
+
+        assertThat(SharedDigest.of(manifest, FileBundle.EMPTY) + " " + ManifestDigest.of(manifest, FileBundle.EMPTY, null))
+                .isEqualTo("1693325f30cc8638 5d65c938ed11995f");
     }
 
     @Test

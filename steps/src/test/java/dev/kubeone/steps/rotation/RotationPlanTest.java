@@ -129,7 +129,7 @@ class RotationPlanTest {
     void aCustomConfigurationDoesNotReplaceBothKeys() {
         recorded("encryption-key", "switched");
         var custom = cluster.manifest.features().toBuilder()
-                .encryptionProviders(new Features.EncryptionProviders(true, "env:KEYS"));
+                .encryptionProviders(Features.EncryptionProviders.of(true, "env:KEYS"));
         cluster.manifest = cluster.manifest.toBuilder().features(custom.build()).build();
 
         assertThat(blockers(cluster.plan(RunKind.APPLY))).anyMatch(text -> text.startsWith("RotationPending"));

@@ -1,6 +1,7 @@
 package dev.kubeone.worker.rehearsal;
 
 import dev.kubeone.activities.backup.EncryptedBackups;
+import dev.kubeone.steps.index.UnsetFeatures;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
@@ -94,7 +95,7 @@ final class StartingCluster {
         if (KubernetesReleases.bundled().isUpgradeOnly(manifest.versions().kubernetes())) {
             // The guards refuse this release, but simulated hosts can run it.
             var desired = new DesiredCluster(manifest, components, files, RunOptions.NONE).resolvedWith(secrets);
-            Operations.of(RunKind.INSTALL).outline(ClusterView.of(desired, facts, catalog)).stages().stream()
+            Operations.of(RunKind.INSTALL).outline(UnsetFeatures.settled(ClusterView.of(desired, facts, catalog))).stages().stream()
                     .flatMap(stage -> stage.lanes().stream())
                     .flatMap(lane -> lane.steps().stream())
                     .forEach(this::run);

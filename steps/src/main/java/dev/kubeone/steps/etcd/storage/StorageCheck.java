@@ -1,5 +1,6 @@
 package dev.kubeone.steps.etcd.storage;
 
+import java.util.List;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
@@ -19,8 +20,11 @@ import java.util.function.BiConsumer;
 public final class StorageCheck extends HostCheck<StorageCheck.Facts> {
     public static final StorageCheck STORAGE = new StorageCheck();
 
-    /** @param tooLittleSpace for the copy that an upgrade takes */
-    public record Facts(Optional<Elsewhere> elsewhere, Optional<Space> tooLittleSpace) {}
+    /**
+     * @param tooLittleSpace for the copy that an upgrade takes
+     * @param leftovers on a host without a member, the directories with copies of etcd's database or with encryption keys
+     */
+    public record Facts(Optional<Elsewhere> elsewhere, Optional<Space> tooLittleSpace, List<String> leftovers) {}
 
     /** @param kind data if a link can replace /var/lib/etcd and move if not; wal, hidden or unset */
     public record Elsewhere(String kind, String path) {}

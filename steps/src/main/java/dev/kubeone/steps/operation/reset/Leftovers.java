@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.reset;
 
+import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.RunKind;
@@ -31,6 +32,7 @@ final class Leftovers {
             return because("the host was prepared for the cluster");
         }
         var left = new ArrayList<>(present(OURS, facts));
+        StorageCheck.STORAGE.of(host).leftovers().forEach(path -> left.add(Difference.unwanted(path)));
         if (view.options(RunKind.ResetOptions.class).removeBinaries()) {
             left.addAll(binaries(host));
         }

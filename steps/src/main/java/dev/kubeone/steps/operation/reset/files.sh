@@ -49,7 +49,7 @@ remove_watchdog
 remove_upkeep
 wipe /etc/kubernetes /var/lib/kubelet /var/lib/etcd /var/lib/cni /etc/cni/net.d /run/flannel /run/calico /run/nodeagent \
   /var/lib/calico /var/log/calico /run/cilium /var/run/kubernetes /var/log/pods /var/log/containers /run/kubeone-discovery.conf /etc/kubeone
-wipe /var/lib/kubeone-snapshots
+wipe /var/lib/etcd-kept /var/lib/kubeone-snapshots /var/tmp/kubeone-database.*
 give_others_back
 if [[ -e $KUBEONE_STATE/inherited ]]; then
   while read -r sort path; do

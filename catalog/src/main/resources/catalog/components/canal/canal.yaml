@@ -140,6 +140,7 @@ data:
           "ipam": {"type": "host-local", "subnet": "usePodCidr"},
           {{- end }}
           "policy": {"type": "k8s"},
+          "policy_setup_timeout_seconds": 60,
           "kubernetes": {"kubeconfig": "__KUBECONFIG_FILEPATH__"}
         },
         {"type": "portmap", "snat": true, "capabilities": {"portMappings": true}}
@@ -211,6 +212,7 @@ spec:
             - {name: CALICO_IPV6POOL_CIDR, value: "{{ $network.PodSubnetIPv6 }}"}
             {{- end }}
             - {name: FELIX_HEALTHENABLED, value: "true"}
+            - {name: FELIX_USAGEREPORTINGENABLED, value: "false"}
           securityContext: {privileged: true}
           resources:
             requests: {cpu: "{{ .Params.RequestsCPU | default "250m" }}"}

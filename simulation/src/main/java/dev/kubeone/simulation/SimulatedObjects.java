@@ -1,5 +1,6 @@
 package dev.kubeone.simulation;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.kubernetes.ClusterObjects;
@@ -26,6 +27,11 @@ record SimulatedObjects(ClusterStore store) implements ClusterObjects {
     /** Only addons and components create classes in a simulated cluster, and rendering accounts for those. */
     @Override
     public List<DefaultClass> defaultStorageClasses() {
+        return List.of();
+    }
+
+    @Override
+    public List<JsonNode> networkPolicies() {
         return List.of();
     }
 

@@ -13,6 +13,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProviderBuilder;
+import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.DynamicWorker;
 import dev.kubeone.model.manifest.DynamicWorker.ProviderSpec;
@@ -101,6 +102,21 @@ class MachinesOnSimulatedHostsTest {
         assertThat(kubelets()).hasSize(6).containsOnly("1.33.13");
         assertThat(said).anyMatch(line -> line.contains("0 of 3 machines at v1.33.13, waiting for machine pool-a-1: "));
         assertThat(ids(plan(RunKind.APPLY, manifest, ALL))).isEmpty();
+    }
+
+    /** The machines' name server is a flag of operating-system-manager, which plans, steps and observations must render alike. */
+    @Test
+    void aClusterWithCanalAndMachinesConvergesWithoutADnsCache() {
+        var canal = manifest.toBuilder()
+                .clusterNetwork(manifest.clusterNetwork().with(new Cni(new Cni.Canal(1450), null, null, null, null)))
+                .build();
+
+        carryOut(plan(RunKind.INSTALL, canal, ALL), canal);
+
+        assertThat(new SimulatedClusterApi(world, "demo").facts().components())
+                .contains("operating-system-manager")
+                .doesNotContain("nodelocaldns");
+        assertThat(ids(plan(RunKind.APPLY, canal, ALL))).isEmpty();
     }
 
     @Test

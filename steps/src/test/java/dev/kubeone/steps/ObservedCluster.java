@@ -116,7 +116,11 @@ public final class ObservedCluster {
                 .files(more.files())
                 .drain(more.drain())
                 .features(yaml.contains("features:") ? more.features() : manifest.features())
-                .clusterNetwork(yaml.contains("cni:") ? manifest.clusterNetwork().with(more.clusterNetwork().cni()) : manifest.clusterNetwork())
+                .clusterNetwork(
+                        yaml.contains("cni:")
+                                ? manifest.clusterNetwork()
+                                        .with(more.clusterNetwork().cni())
+                                : manifest.clusterNetwork())
                 .build();
         return this;
     }

@@ -35,7 +35,8 @@ final class InstallReadmeManifest extends Scenario {
         apply("--accept-new-host-keys");
 
         kubectl("create secret generic by-default --from-literal=word=in-the-open");
-        onFirst("grep -qa k8s:enc:secretbox /var/lib/etcd/member/wal/*.wal && ! grep -a in-the-open /var/lib/etcd/member/wal/*.wal");
+        onFirst(
+                "grep -qa k8s:enc:secretbox /var/lib/etcd/member/wal/*.wal && ! grep -a in-the-open /var/lib/etcd/member/wal/*.wal");
         assertThat(succeed("status")).doesNotContain("plaintext");
         var jobs = hosts.journal(controlPlane(1)).lines();
         assertThat(apply()).contains("Nothing to do");

@@ -27,7 +27,8 @@ final class RebuildOnNewHosts extends Scenario {
         };
         var manifest = cluster.text();
 
-        cluster.change("{versions: {kubernetes: 1.35.4}, features: {encryptionProviders: {enable: false}}, clusterNetwork: {podSubnet: 10.200.0.0/16}}");
+        cluster.change(
+                "{versions: {kubernetes: 1.35.4}, features: {encryptionProviders: {enable: false}}, clusterNetwork: {podSubnet: 10.200.0.0/16}}");
         assertThat(client(Stream.concat(Stream.of(restore), Stream.of("-y")).toArray(String[]::new))
                         .mustExit(BLOCKED)
                         .output())

@@ -75,8 +75,10 @@ final class FeatureFields {
                     "Resource metrics for nodes and pods.")
             .or(new Features.MetricsServer(true), "`{enable: true}`");
 
-    static final Field<Boolean> ENCRYPT = Field.of("enable", Kinds.SWITCH, "Encrypt Secrets. `false` decrypts those of an existing cluster.")
-            .orNull().orDerived("`true` for a new cluster; an existing one keeps what it has");
+    static final Field<Boolean> ENCRYPT = Field.of(
+                    "enable", Kinds.SWITCH, "Encrypt Secrets. `false` decrypts those of an existing cluster.")
+            .orNull()
+            .orDerived("`true` for a new cluster; an existing one keeps what it has");
     static final Field<String> CUSTOM_ENCRYPTION = secret(
                     "customEncryptionConfiguration",
                     "Reference to a custom EncryptionConfiguration, which contains keys.")
@@ -91,8 +93,7 @@ final class FeatureFields {
                     CUSTOM_ENCRYPTION),
             "Encrypt Secrets at rest in etcd.");
 
-    static final Field<Boolean> NODE_LOCAL_DEPLOY =
-            flag("deploy", "Deploy the DNS cache. True if the block is omitted.");
+    static final Field<Boolean> NODE_LOCAL_DEPLOY = flag("deploy", "Deploy the DNS cache.");
     static final Field<Features.NodeLocalDns> NODE_LOCAL_DNS = Field.of(
                     "nodeLocalDNS",
                     Kinds.shape(
@@ -100,7 +101,9 @@ final class FeatureFields {
                             v -> Features.NodeLocalDns.of(v.get(NODE_LOCAL_DEPLOY)),
                             NODE_LOCAL_DEPLOY),
                     "DNS cache on each node.")
-            .or(Features.NodeLocalDns.UNSET, "`{deploy: true}`");
+            .or(
+                    Features.NodeLocalDns.UNSET,
+                    "with Canal or Cilium, no cache unless the cluster has one; otherwise `{deploy: true}`");
 
     static final Field<Features.StaticAuditLog> STATIC_AUDIT =
             Field.of("staticAuditLog", AuditFields.SHAPE, "Audit logging of API server requests.");

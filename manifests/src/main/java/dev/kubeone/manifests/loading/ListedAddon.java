@@ -3,6 +3,7 @@ package dev.kubeone.manifests.loading;
 import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.manifests.templates.AddonNames;
+import dev.kubeone.model.components.DnsCache;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.Addons.Addon;
@@ -56,6 +57,9 @@ public record ListedAddon(String name, String source, String version, String sta
                             .anyMatch(directory ->
                                     component.isCalled(directory) && !AddonNames.isLeftOut(manifest, directory))) {
                 return new ListedAddon(name, OF_PRODUCT, version, INACTIVE, "replaced by your addon");
+            }
+            if (name.equals(DnsCache.COMPONENT) && wanted.contains(component) && DnsCache.isOnlyKept(manifest)) {
+                return new ListedAddon(name, OF_PRODUCT, version, INACTIVE, "kept only if the cluster has it");
             }
             return deleted.stream().anyMatch(component::isCalled)
                     ? new ListedAddon(name, OF_PRODUCT, version, DELETE, BY_NAME)

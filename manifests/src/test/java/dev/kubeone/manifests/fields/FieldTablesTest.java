@@ -53,6 +53,8 @@ class FieldTablesTest {
     private static void assertSame(Class<?> record, Shape<?> shape, String path) {
         List<String> components = Arrays.stream(record.getRecordComponents())
                 .map(FieldTablesTest::nameOf)
+                // It records whether the field before it was written.
+                .filter(name -> !name.equals("explicit"))
                 .toList();
         assertThat(shape.fields().stream().<String>map(Field::name).toList())
                 .as(path)

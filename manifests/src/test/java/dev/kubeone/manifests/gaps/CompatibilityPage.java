@@ -48,7 +48,7 @@ public final class CompatibilityPage {
             | `controlPlane.hosts` | an even number is accepted | an even number produces a warning |
             | `kubeletConfig.imageMaximumGCAge` | not passed to the kubelet | passed to the kubelet |
             | `tlsCipherSuites` | defaults to fixed lists, some of which include 3DES | defaults to each component's secure list |
-            | `features.encryptionProviders` | AES-CBC; while it is being enabled, some API servers cannot read what others write; can be disabled | secretbox; all API servers can decrypt before any of them encrypts, and the key is kept until all Secrets are decrypted |
+            | `features.encryptionProviders` | Off unless enabled; AES-CBC; while it is being enabled, some API servers cannot read what others write; can be disabled | On for new clusters, and kept as it is while unset; secretbox; all API servers can decrypt before any of them encrypts, and the key is kept until all Secrets are decrypted |
             | `cloudConfig`, `csiConfig`, `customEncryptionConfiguration`, `overwriteCloudConfig`, registry and Helm credentials | inline secret | inline secret or a reference: `env:NAME`, `file:PATH`, `beside:PATH` |
             | secrets in `cloudProviderSpec`, `operatingSystemSpec`, addon parameters and chart values | stored in plain text | chart values are sealed whole, and the others if the key (case-insensitive) or the value's format identifies a secret; references and the provider's `secretKeyRef` are also accepted |
             | a YAML alias of a secret in a non-secret field | accepted | rejected |

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.fields.ClusterDefaults;
 import dev.kubeone.manifests.generated.GeneratedManifests;
 import dev.kubeone.manifests.generated.Seeds;
+import dev.kubeone.manifests.writing.ManifestWriter;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -41,9 +43,16 @@ class ManifestPropertiesTest {
     void aManifestThatIsWrittenAndReadAgainIsTheSame() {
         Seeds.check(500, ManifestPropertiesTest::goodManifest, text -> {
             KubeOneCluster first = ManifestReader.of(text).named("f").read().manifest();
+            // The writer masks secrets, but only it keeps a feature unset.
+            ObjectNode data = YAML.valueToTree(first);
+            var features = ManifestWriter.tree(first).path("features");
+            data.withObject("/features").set("nodeLocalDNS", features.get("nodeLocalDNS"));
+            data.withObject("/features/encryptionProviders")
+                    .set("enable", features.path("encryptionProviders").get("enable"));
+            data.withObject("/features/encryptionProviders").remove("explicit");
 
             ReadResult again =
-                    ManifestReader.of(YAML.writeValueAsString(first)).named("f").read();
+                    ManifestReader.of(YAML.writeValueAsString(data)).named("f").read();
 
             assertThat(again.problems()).isEmpty();
             assertThat(again.manifest()).isEqualTo(first);

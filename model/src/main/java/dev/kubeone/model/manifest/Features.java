@@ -1,9 +1,9 @@
 package dev.kubeone.model.manifest;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Optional cluster features. */
 @RecordBuilder
@@ -49,7 +49,8 @@ public record Features(
      */
     public Features withoutExplicitDefaults() {
         return toBuilder()
-                .encryptionProviders(new EncryptionProviders(encryptionProviders.enable(), encryptionProviders.customEncryptionConfiguration(), false))
+                .encryptionProviders(new EncryptionProviders(
+                        encryptionProviders.enable(), encryptionProviders.customEncryptionConfiguration(), false))
                 .nodeLocalDNS(new NodeLocalDns(nodeLocalDNS.deploy(), false))
                 .build();
     }
@@ -76,7 +77,9 @@ public record Features(
      *
      * @param explicit whether the manifest has {@code deploy: true}; an unset field is stored as true without this
      */
-    public record NodeLocalDns(boolean deploy, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean explicit) {
+    public record NodeLocalDns(
+            boolean deploy,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean explicit) {
         public static final NodeLocalDns UNSET = new NodeLocalDns(true, false);
 
         public static NodeLocalDns of(boolean deploy) {
@@ -170,7 +173,10 @@ public record Features(
      * @param customEncryptionConfiguration a reference to a user-provided configuration, or ""
      * @param explicit whether the manifest has {@code enable: false}; an unset field is stored as false without this
      */
-    public record EncryptionProviders(boolean enable, String customEncryptionConfiguration, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean explicit) {
+    public record EncryptionProviders(
+            boolean enable,
+            String customEncryptionConfiguration,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean explicit) {
         static final EncryptionProviders UNSET = of(null, "");
 
         /** @param enable null if it is unset */

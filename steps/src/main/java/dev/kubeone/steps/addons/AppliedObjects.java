@@ -4,6 +4,7 @@ import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
 import dev.kubeone.hosts.Redactor;
+import dev.kubeone.model.components.DnsCache;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.ObjectSource;
@@ -51,6 +52,7 @@ public final class AppliedObjects {
      * @param deleteData objects that the plan deletes with their user data
      * @param resolved keyed digest of the objects with their parameters resolved; absent if no parameter is a reference,
      *     and in plans of older versions, which were rendered with placeholders
+     * @param withoutDnsCache whether the objects are rendered for a cluster that keeps having no DNS cache
      */
     public record Inputs(
             String digest,
@@ -60,7 +62,8 @@ public final class AppliedObjects {
             Optional<Boolean> cloud,
             Optional<Boolean> prunesLater,
             Optional<List<String>> deleteData,
-            Optional<String> resolved) {}
+            Optional<String> resolved,
+            Optional<Boolean> withoutDnsCache) {}
 
     /**
      * Returns the step if the objects differ from the last applied ones or have drifted.
@@ -98,7 +101,12 @@ public final class AppliedObjects {
                         sets.stream().anyMatch(set -> ofCloud(set, view)) ? Optional.of(true) : Optional.empty(),
                         prunesLater ? Optional.of(true) : Optional.empty(),
                         pruning.deleteData(),
-                        view.objects().code(sets)))
+                        view.objects().code(sets),
+                        Optional.of(true)
+                                .filter(any -> !view.manifest()
+                                        .features()
+                                        .nodeLocalDNS()
+                                        .equals(view.written().features().nodeLocalDNS()))))
                 .timeoutSeconds(300)
                 .attempts(6)
                 .skippable());
@@ -128,13 +136,20 @@ public final class AppliedObjects {
         return source;
     }
 
+    private static ObjectSource source(StepContext context, Inputs inputs) {
+        var source = source(context);
+        return inputs.withoutDnsCache().isPresent()
+                ? new ObjectSource(DnsCache.without(source.manifest()), source.files())
+                : source;
+    }
+
     /**
      * Applies the selected sets with their secrets resolved, and records them as applied.
      *
      * @throws OperatorException of kind MANIFEST if they differ from the plan
      */
     static StepResult apply(StepContext context, Inputs inputs, String name, Predicate<ObjectSet> meant) {
-        var source = source(context);
+        var source = source(context, inputs);
         if (inputs.folder().isPresent()
                 && !inputs.folder().get().equals(source.files().sha256())) {
             throw changed(context);
@@ -148,7 +163,7 @@ public final class AppliedObjects {
 
     private static void requireAsPlanned(
             StepContext context, Inputs inputs, Predicate<ObjectSet> meant, Secrets secrets) {
-        var source = source(context);
+        var source = source(context, inputs);
         if (inputs.resolved().isPresent()) {
             var sets = ResolvedObjects.render(context.components(), source.manifest(), source.files(), secrets).stream()
                     .filter(meant)
@@ -169,7 +184,7 @@ public final class AppliedObjects {
 
     private static StepResult apply(
             StepContext context, Inputs inputs, String name, Predicate<ObjectSet> meant, Secrets secrets) {
-        var source = source(context);
+        var source = source(context, inputs);
         try (var api = context.api()) {
             var given = new Components.Given(
                     secrets, api::certificateAuthority, inputs.cloud().isPresent());

@@ -24,8 +24,13 @@ public final class DnsCheck extends HostCheck<DnsCheck.Facts> {
     /**
      * @param withoutLocalhost the hosts file, if it lacks localhost
      * @param cacheUsers the pods whose name server is the DNS cache, if the manifest turns it off
+     * @param kubeletUsesCache whether new pods get the DNS cache as their name server
      */
-    public record Facts(List<NameServer> unusableServers, Optional<String> withoutLocalhost, List<String> cacheUsers) {}
+    public record Facts(
+            List<NameServer> unusableServers,
+            Optional<String> withoutLocalhost,
+            List<String> cacheUsers,
+            boolean kubeletUsesCache) {}
 
     /**
      * CoreDNS forwards to the host's name servers from inside a pod, where a loopback address refers to the pod itself. See
@@ -49,7 +54,7 @@ public final class DnsCheck extends HostCheck<DnsCheck.Facts> {
                 Scope.JOIN,
                 new BareHostGuard("NameServersReachable", (view, host) -> servers(host.facts())),
                 new BareHostGuard("LocalhostNamed", this::localhost));
-        guard(Scope.CONFIGURE, new DnsCacheInUse());
+        guard(Scope.CONFIGURE, new DnsCacheInUse(), new DnsCacheAllowed());
     }
 
     @Override

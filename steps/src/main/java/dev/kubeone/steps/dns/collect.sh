@@ -3,6 +3,7 @@
 #          still depend on the DNS cache.
 # Inputs:  RETIRED_CACHE   optional: the address of the DNS cache if the manifest turns it off
 # Effect:  none
+# shellcheck disable=SC2154 # content is set by load
 
 # The file that kubeadm passes to the kubelet.
 file=/etc/resolv.conf
@@ -20,12 +21,13 @@ if [[ -n ${RETIRED_CACHE:-} ]]; then
   while read -r path; do
     id=${path%/*}
     if load "/run/containerd/io.containerd.runtime.v2.task/k8s.io/${id##*/}/config.json"; then
-      # shellcheck disable=SC2154 # of load
       if [[ $content =~ sandbox-name\":\ *\"([^\"]+)\".*sandbox-namespace\":\ *\"([^\"]+) ]]; then
         fact cacheUsers "${BASH_REMATCH[2]}/${BASH_REMATCH[1]}"
       fi
     fi
   done < <(grep -lsxF "nameserver $RETIRED_CACHE" /var/lib/containerd/io.containerd.grpc.v1.cri/sandboxes/*/resolv.conf || true)
 fi
+
+if is_node && load /var/lib/kubelet/config.yaml && [[ $content == *169.254.20.10* ]]; then fact kubeletUsesCache; fi
 
 if ! is_node && ! grep -qsE '^[^#]*\slocalhost(\s|#|$)' /etc/hosts; then fact withoutLocalhost /etc/hosts; fi

@@ -1,8 +1,8 @@
 package dev.kubeone.steps.health;
 
-import dev.kubeone.model.health.Health;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.health.Condition;
+import dev.kubeone.model.health.Health;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.steps.etcd.report.MemberReport;
 import dev.kubeone.steps.pki.PrintedCertificate;
@@ -102,7 +102,8 @@ record HostReport(
         var words = values.getOrDefault("health." + component, "").split(" ", 2);
         var reason = words.length == 2 ? words[1] : "the probe returned no readable result";
         return switch (words[0]) {
-            case "HEALTHY" -> component.equals("kube-apiserver") && values.containsKey("plaintext") ? PLAINTEXT : Condition.HEALTHY;
+            case "HEALTHY" ->
+                component.equals("kube-apiserver") && values.containsKey("plaintext") ? PLAINTEXT : Condition.HEALTHY;
             case "UNHEALTHY" -> Condition.unhealthy(reason);
             default -> Condition.unknown(reason);
         };

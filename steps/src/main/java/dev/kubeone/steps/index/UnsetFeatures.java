@@ -1,7 +1,10 @@
 package dev.kubeone.steps.index;
 
+import dev.kubeone.model.components.DnsCache;
 import dev.kubeone.model.manifest.Features.EncryptionProviders;
+import dev.kubeone.model.manifest.Features.NodeLocalDns;
 import dev.kubeone.steps.apiserver.Encryption;
+import dev.kubeone.steps.dns.DnsCheck;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.restore.RestorePoint;
 
@@ -15,7 +18,17 @@ public final class UnsetFeatures {
         if (encryption.unset() && encrypts(view)) {
             features.encryptionProviders(EncryptionProviders.of(true, encryption.customEncryptionConfiguration()));
         }
+        if (DnsCache.isOnlyKept(view.manifest()) && !hasDnsCache(view)) {
+            features.nodeLocalDNS(NodeLocalDns.of(false));
+        }
         return view.settling(features.build());
+    }
+
+    /** Kubelets depend on the cache only in IPVS mode. They show that also while the API is unavailable. */
+    private static boolean hasDnsCache(ClusterView view) {
+        return DnsCache.isDeployed(view.facts().api())
+                || view.facts().hosts().stream()
+                        .anyMatch(host -> DnsCheck.DNS.of(host).kubeletUsesCache());
     }
 
     private static boolean encrypts(ClusterView view) {
@@ -24,7 +37,8 @@ public final class UnsetFeatures {
                 .map(host -> host.components().apiServerFlags())
                 .filter(flags -> !flags.isEmpty())
                 .toList();
-        var rebuilt = RestorePoint.of(view).filter(any -> RestorePoint.inPlace(view).isEmpty());
+        var rebuilt =
+                RestorePoint.of(view).filter(any -> RestorePoint.inPlace(view).isEmpty());
         if (rebuilt.isPresent()) {
             return rebuilt.get().encrypted();
         }
@@ -33,6 +47,7 @@ public final class UnsetFeatures {
         }
         // A cluster that has lost the manifests of its API servers still has its key.
         return RestorePoint.inPlace(view).isEmpty()
-                || hosts.stream().anyMatch(host -> !host.components().encryption().isEmpty());
+                || hosts.stream()
+                        .anyMatch(host -> !host.components().encryption().isEmpty());
     }
 }

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.plan.Difference;
 import java.util.List;
@@ -19,6 +20,9 @@ public interface ClusterObjects {
 
     /** Returns the StorageClasses that are marked as the default. */
     List<DefaultClass> defaultStorageClasses();
+
+    /** Returns the NetworkPolicies of all namespaces. */
+    List<JsonNode> networkPolicies();
 
     /** @param ofAddon whether an addon or component of the manifest applied it */
     record DefaultClass(String name, boolean ofAddon) {}

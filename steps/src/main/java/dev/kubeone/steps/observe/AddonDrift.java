@@ -2,6 +2,7 @@ package dev.kubeone.steps.observe;
 
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.hosts.Redactor;
+import dev.kubeone.model.components.DnsCache;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
@@ -90,8 +91,11 @@ public final class AddonDrift {
         var most = request.allDifferences() ? Integer.MAX_VALUE : MOST;
         var drift = new TreeMap<String, List<Difference>>();
         var cloud = Components.opensCloud(request.manifest(), request.files(), secrets);
+        var manifest = DnsCache.isOnlyKept(request.manifest()) && !DnsCache.isDeployed(facts)
+                ? DnsCache.without(request.manifest())
+                : request.manifest();
         var wanted = components.opened(
-                request.manifest(), request.files(), new Components.Given(secrets, api::certificateAuthority, cloud));
+                manifest, request.files(), new Components.Given(secrets, api::certificateAuthority, cloud));
         var sets = new TreeMap<String, List<KubeObject>>();
         facts.components().forEach(name -> sets.put(name, List.of()));
         DefaultClasses.besideCluster(wanted, api.objects()::defaultStorageClasses)

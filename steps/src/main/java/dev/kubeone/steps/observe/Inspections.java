@@ -2,6 +2,8 @@ package dev.kubeone.steps.observe;
 
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.bundle.BundleReader;
+import dev.kubeone.steps.dns.DnsCacheAllowed;
+import dev.kubeone.steps.dns.EgressPolicies;
 import dev.kubeone.steps.etcd.data.MemberDataReader;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.index.EarlierCluster;
@@ -15,6 +17,7 @@ import dev.kubeone.steps.rotation.Dependents;
 import dev.kubeone.steps.rotation.Route;
 import dev.kubeone.steps.step.StepServices;
 import dev.kubeone.steps.updates.UpdatesReader;
+import java.util.Comparator;
 
 /**
  * Reads the facts that depend on a request's options, immediately before planning. They are not stored in the history.
@@ -28,7 +31,23 @@ public final class Inspections {
         var installs = kind.appliesManifest()
                 || kind.repairsDrift()
                 || (kind.needs(RunKind.Facts.BACKUP) && !Planner.isComplete(kind, view));
-        return ofKind(kind, installs ? new BundleReader(services.hosts()).addedTo(view) : view, services);
+        var stocked = installs ? new BundleReader(services.hosts()).addedTo(view) : view;
+        var addsDnsCache = (kind.appliesManifest() || kind.repairsDrift()) && DnsCacheAllowed.concerns(view);
+        return ofKind(kind, addsDnsCache ? withPolicies(stocked, services) : stocked, services);
+    }
+
+    private static ClusterView withPolicies(ClusterView view, StepServices services) {
+        var controlPlanes = view.controlPlanes().stream()
+                .filter(host -> host.facts().cluster().adminConf())
+                .sorted(Comparator.comparing(host -> !host.facts().cluster().apiHealthy()))
+                .map(HostView::config)
+                .toList();
+        if (controlPlanes.isEmpty()) {
+            return view;
+        }
+        try (var api = services.apis().connect(controlPlanes)) {
+            return view.inspecting(new EgressPolicies(api.objects().networkPolicies()));
+        }
     }
 
     private static ClusterView ofKind(RunKind kind, ClusterView view, StepServices services) {

@@ -1,6 +1,5 @@
 package dev.kubeone.steps.plan;
 
-import dev.kubeone.model.manifest.Features;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -9,6 +8,7 @@ import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.UnlistedNodes;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.StaticWorkers;
@@ -83,7 +83,9 @@ public final class ClusterView {
 
     /** Returns the manifest without the values of {@link #settling}, as it is stored and digested. */
     public KubeOneCluster written() {
-        return inspected(Written.class).map(written -> manifest().with(written.features())).orElse(manifest());
+        return inspected(Written.class)
+                .map(written -> manifest().with(written.features()))
+                .orElse(manifest());
     }
 
     /** Steps and API observations render objects again without the hosts' facts, so templates see encryption as it is written. */

@@ -35,7 +35,11 @@ public final class ManifestDigest {
                 .fields()
                 .keySet()
                 .forEach(field -> named.put(field, files.named().text(field).orElse("")));
-        var content = PlanDigest.CANONICAL.valueToTree(List.of(manifest.with(manifest.features().withoutExplicitDefaults()), files.sha256(), files.credentials(), named));
+        var content = PlanDigest.CANONICAL.valueToTree(List.of(
+                manifest.with(manifest.features().withoutExplicitDefaults()),
+                files.sha256(),
+                files.credentials(),
+                named));
         return Sha256.hex(SecretRef.SEALED_IN_TEXT
                         .matcher(content.toString())
                         .replaceAll(sealedValue -> Matcher.quoteReplacement(code(sealedValue.group(), secrets))))

@@ -1,6 +1,5 @@
 package dev.kubeone.steps.planner;
 
-import dev.kubeone.steps.index.UnsetFeatures;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlanBuilder;
@@ -8,6 +7,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.steps.hooks.DrainHooks;
+import dev.kubeone.steps.index.UnsetFeatures;
 import dev.kubeone.steps.machines.MachineScope;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Outline;

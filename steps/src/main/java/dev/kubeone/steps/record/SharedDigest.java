@@ -30,7 +30,8 @@ public final class SharedDigest {
 
     public static String of(KubeOneCluster manifest, FileBundle files) {
         ObjectNode tree = JSON.valueToTree(ManifestValues.replaced(
-                manifest.with(manifest.features().withoutExplicitDefaults()), found -> found.value().kind() == FreeValue.Kind.TEXT ? found.written() : SECRET));
+                manifest.with(manifest.features().withoutExplicitDefaults()),
+                found -> found.value().kind() == FreeValue.Kind.TEXT ? found.written() : SECRET));
         tree.remove("site");
         for (var role : List.of("controlPlane", "staticWorkers")) {
             tree.path(role)

@@ -224,12 +224,15 @@ class AdoptionPlanTest {
     @Test
     void theRunningEncryptionConfigurationIsKeptOrTheAdoptionIsRefused() {
         cluster.apiServer(Map.of("encryption-provider-config", KEY), "");
+        assertThat(step(adoption(), "cp-2/InheritSettings").inputs()).containsEntry("RUNNING_ENCRYPTION", KEY);
+
+        encrypts(false, "");
         assertThat(blockers()).contains("set features.encryptionProviders.enable: true");
 
-        encrypts("file:/own.yaml");
+        encrypts(true, "file:/own.yaml");
         assertThat(blockers()).contains("remove features.encryptionProviders.customEncryptionConfiguration");
 
-        encrypts("");
+        encrypts(true, "");
         assertThat(step(adoption(), "cp-2/InheritSettings").inputs()).containsEntry("RUNNING_ENCRYPTION", KEY);
     }
 
@@ -307,10 +310,10 @@ class AdoptionPlanTest {
                 .build();
     }
 
-    private void encrypts(String custom) {
+    private void encrypts(boolean enable, String custom) {
         manifest = manifest.toBuilder()
                 .features(manifest.features().toBuilder()
-                        .encryptionProviders(Features.EncryptionProviders.of(true, custom))
+                        .encryptionProviders(Features.EncryptionProviders.of(enable, custom))
                         .build())
                 .build();
     }

@@ -38,7 +38,7 @@ class DnsCheckTest {
                 .file("/run/systemd/resolve/resolv.conf", "nameserver 192.0.2.53")
                 .file("/etc/hosts", "127.0.0.1\tlocalhost\n");
 
-        assertThat(host.observe(DNS)).isEqualTo(new DnsCheck.Facts(List.of(), Optional.empty(), List.of()));
+        assertThat(host.observe(DNS)).isEqualTo(new DnsCheck.Facts(List.of(), Optional.empty(), List.of(), false));
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.kubeone.steps.health;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.StandardOpenOption;
 import dev.kubeone.model.health.ClusterHealth;
 import dev.kubeone.model.health.Condition;
 import dev.kubeone.model.health.Health;
@@ -12,6 +11,7 @@ import dev.kubeone.testing.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

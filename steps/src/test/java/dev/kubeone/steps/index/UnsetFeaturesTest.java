@@ -12,16 +12,21 @@ import dev.kubeone.steps.Example;
 import dev.kubeone.steps.ObservedCluster;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.planner.Planner;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UnsetFeaturesTest {
     private final ObservedCluster cluster = new ObservedCluster();
 
     @Test
     void aNewClusterEncryptsSecrets() {
-        var init = named(Planner.plan(RunKind.INSTALL, Example.bareCluster()), "KubeadmInit").findFirst().orElseThrow();
+        var init = named(Planner.plan(RunKind.INSTALL, Example.bareCluster()), "KubeadmInit")
+                .findFirst()
+                .orElseThrow();
 
         assertThat(init.inputs()).containsEntry("ENCRYPTION", "made");
         assertThat(init.inputs().get("KUBEADM_CONFIG")).contains(Encryption.PATH);
@@ -31,7 +36,8 @@ class UnsetFeaturesTest {
     void aPlaintextClusterStaysSo() {
         runApiServers(Map.of("profiling", "false"));
 
-        assertThat(named(cluster.plan(RunKind.APPLY), "EncryptSecrets|DecryptSecrets")).isEmpty();
+        assertThat(named(cluster.plan(RunKind.APPLY), "EncryptSecrets|DecryptSecrets"))
+                .isEmpty();
     }
 
     @Test
@@ -46,19 +52,48 @@ class UnsetFeaturesTest {
     @Test
     void aManifestThatAnOlderReleaseStoredDoesNotDecrypt() throws Exception {
         runApiServers(Map.of(Encryption.FLAG, Encryption.PATH));
-        var stored = new JsonMapper().readValue(
-                "{\"encryptionProviders\": {\"enable\": false, \"customEncryptionConfiguration\": \"\"}}", Features.class);
+        var stored = new JsonMapper()
+                .readValue(
+                        "{\"encryptionProviders\": {\"enable\": false, \"customEncryptionConfiguration\": \"\"}}",
+                        Features.class);
         cluster.manifest = cluster.manifest.toBuilder().features(stored).build();
 
         assertThat(named(cluster.plan(RunKind.APPLY), "DecryptSecrets")).isEmpty();
         assertThat(ManifestWriter.yaml(cluster.manifest)).doesNotContain("encryptionProviders", "nodeLocalDNS");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            canal   | {}                             | false | false
+            cilium  | {}                             | false | false
+            canal   | {}                             | true  | true
+            canal   | {nodeLocalDNS: {deploy: true}} | false | true
+            flannel | {}                             | false | true
+            """)
+    void aNetworkThatEnforcesPoliciesHasADnsCacheOnlyIfItHadOneOrAsks(
+            String network, String features, boolean had, boolean has) {
+        cluster.with("clusterNetwork: {cni: {%s: {}}}\nfeatures: %s".formatted(network, features));
+        cluster.api = cluster.api.toBuilder()
+                .components(had ? List.of("nodelocaldns") : List.of())
+                .build();
+
+        var plan = cluster.plan(RunKind.APPLY);
+
+        assertThat(named(plan, "RemoveComponents")).isEmpty();
+        assertThat(plan.steps().anyMatch(step -> step.title().contains("DNS cache")))
+                .isEqualTo(has);
+        assertThat(named(plan, "ApplyComponent"))
+                .isNotEmpty()
+                .allMatch(step -> step.inputs().containsKey("WITHOUT_DNS_CACHE") != has);
+    }
+
     private void runApiServers(Map<String, String> flags) {
         cluster.view().controlPlanes().stream()
                 .map(host -> host.facts())
                 .forEach(host -> cluster.put(host.toBuilder()
-                        .components(host.components().toBuilder().apiServerFlags(flags).build())
+                        .components(host.components().toBuilder()
+                                .apiServerFlags(flags)
+                                .build())
                         .build()));
     }
 

@@ -2,16 +2,16 @@ package dev.kubeone.steps.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.steps.plan.ManifestDigest;
-import org.junit.jupiter.params.provider.ValueSource;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
+import dev.kubeone.steps.plan.ManifestDigest;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SharedDigestTest {
     private static final String MANIFEST = """
@@ -50,7 +50,8 @@ class SharedDigestTest {
     void theDigestsThatRelease06RecordedStayValid(String features) {
         var manifest = ManifestReader.of(MANIFEST + features).read().manifest();
 
-        assertThat(SharedDigest.of(manifest, FileBundle.EMPTY) + " " + ManifestDigest.of(manifest, FileBundle.EMPTY, null))
+        assertThat(SharedDigest.of(manifest, FileBundle.EMPTY) + " "
+                        + ManifestDigest.of(manifest, FileBundle.EMPTY, null))
                 .isEqualTo("1693325f30cc8638 5d65c938ed11995f");
     }
 

@@ -26,6 +26,7 @@ import dev.kubeone.simulation.JobTimes;
 import dev.kubeone.simulation.SimulatedWorld;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.hosts.HostAddresses;
+import dev.kubeone.steps.index.UnsetFeatures;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
@@ -95,7 +96,10 @@ final class StartingCluster {
         if (KubernetesReleases.bundled().isUpgradeOnly(manifest.versions().kubernetes())) {
             // The guards refuse this release, but simulated hosts can run it.
             var desired = new DesiredCluster(manifest, components, files, RunOptions.NONE).resolvedWith(secrets);
-            Operations.of(RunKind.INSTALL).outline(UnsetFeatures.settled(ClusterView.of(desired, facts, catalog))).stages().stream()
+            Operations.of(RunKind.INSTALL)
+                    .outline(UnsetFeatures.settled(ClusterView.of(desired, facts, catalog)))
+                    .stages()
+                    .stream()
                     .flatMap(stage -> stage.lanes().stream())
                     .flatMap(lane -> lane.steps().stream())
                     .forEach(this::run);

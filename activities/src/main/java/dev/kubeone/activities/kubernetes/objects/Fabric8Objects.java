@@ -1,6 +1,8 @@
 package dev.kubeone.activities.kubernetes.objects;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.activities.kubernetes.api.ApiCalls;
+import dev.kubeone.activities.kubernetes.api.Pages;
 import dev.kubeone.activities.kubernetes.api.ParallelQueries;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.plan.Difference;
@@ -41,6 +43,15 @@ public record Fabric8Objects(ApiCalls api) implements ClusterObjects {
                         .filter(each ->
                                 DefaultClasses.isDefault(each.getMetadata().getAnnotations()))
                         .map(each -> new DefaultClass(each.getMetadata().getName(), ApplySet.isMember(each)))
+                        .toList());
+    }
+
+    @Override
+    public List<JsonNode> networkPolicies() {
+        return api.call(
+                "list network policies",
+                client -> Pages.of(client.network().v1().networkPolicies().inAnyNamespace())
+                        .map(each -> client.getKubernetesSerialization().convertValue(each, JsonNode.class))
                         .toList());
     }
 

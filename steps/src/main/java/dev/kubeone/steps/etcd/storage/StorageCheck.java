@@ -1,6 +1,5 @@
 package dev.kubeone.steps.etcd.storage;
 
-import java.util.List;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
@@ -10,6 +9,7 @@ import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.scripts.Script;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 

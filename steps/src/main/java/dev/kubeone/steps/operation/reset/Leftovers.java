@@ -1,9 +1,9 @@
 package dev.kubeone.steps.operation.reset;
 
-import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.steps.os.HostFiles;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;

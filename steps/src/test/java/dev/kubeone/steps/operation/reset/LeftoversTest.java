@@ -20,9 +20,14 @@ class LeftoversTest {
         "/etc/kubernetes/pki/kubeone, encryption-until-1.yaml"
     })
     void anOtherwiseCleanHostWithADatabaseOrAKeyNeedsAReset(String directory, String file, @TempDir Path root) {
-        var seen = new ScratchHost(root).file(directory + "/" + file, "data").observeAll(StorageCheck.STORAGE.invocation());
+        var seen = new ScratchHost(root)
+                .file(directory + "/" + file, "data")
+                .observeAll(StorageCheck.STORAGE.invocation());
         var manifest = Example.manifest();
-        var view = Example.wanted(manifest, Example.facts(manifest, host -> host.toBuilder().checks(seen.checks()).build()));
+        var view = Example.wanted(
+                manifest,
+                Example.facts(
+                        manifest, host -> host.toBuilder().checks(seen.checks()).build()));
 
         assertThat(Leftovers.of(view, view.hosts().get(0))).containsExactly(Difference.unwanted(directory));
     }

@@ -263,6 +263,18 @@ class RestorePlanTest {
     }
 
     @Test
+    void newHostsEncryptOnlyIfTheBackupDoes() {
+        for (var file : List.of("", "/etc/kubernetes/pki/kubeone/encryption.yaml")) {
+            var plan = onNewHosts(BACKUP.toBuilder().encryptionConfig(file).build());
+
+            assertThat(plan.blockers()).isEmpty();
+            assertThat(plan.steps().filter(step -> step.name().equals("KubeadmInit")))
+                    .singleElement()
+                    .matches(step -> step.inputs().containsKey("ENCRYPTION") != file.isEmpty());
+        }
+    }
+
+    @Test
     void refusesAnotherCaEncryptedSecretsWithoutEncryptionAndASnapshotOnNewHosts() {
         assertThat(inPlace(with(lineage(identity("uid2", "ca2", "sa2"), false))).blockers())
                 .extracting(Blocker::guard)

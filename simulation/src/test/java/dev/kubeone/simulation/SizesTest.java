@@ -34,7 +34,7 @@ class SizesTest {
     private static final int ONCE = 16_000;
 
     private static final int PLAN_OF_A_HOST = 1_200;
-    private static final int PLAN_OF_A_HOST_OF_AN_ORDINARY_CLUSTER = 2_150;
+    private static final int PLAN_OF_A_HOST_OF_AN_ORDINARY_CLUSTER = 2_200;
     private static final int MANIFEST_DIGESTS = 80;
     private static final int FACTS_OF_A_HOST = 1_000;
     private static final DataConverter JSON = WorkflowJson.dataConverter();

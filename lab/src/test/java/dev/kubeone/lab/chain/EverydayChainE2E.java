@@ -16,6 +16,7 @@ class EverydayChainE2E extends Chain {
                 new InstallReadmeManifest(),
                 new ConnectPods(),
                 new RenewWithoutWorker(),
+                new RestoreHostSnapshot(),
                 new HangEtcdMember(),
                 new SlowDownApiServer(),
                 new RestartKubeletWithoutEtcd(),

@@ -1,7 +1,6 @@
 package dev.kubeone.worker.rehearsal;
 
 import dev.kubeone.activities.backup.EncryptedBackups;
-import dev.kubeone.steps.index.UnsetFeatures;
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;

@@ -89,7 +89,9 @@ public final class OpenArchive {
 
     /** Returns the manifest as YAML. It may contain secrets. */
     public String manifest() {
-        return new String(entries.getOrDefault(BackupArchive.MANIFEST, new byte[0]), UTF_8);
+        return new String(entries.getOrDefault(BackupArchive.MANIFEST, new byte[0]), UTF_8)
+                // Release 0.6 wrote this for an unset field, which must not decrypt a cluster.
+                .replaceFirst("(?m)^  encryptionProviders:\n    enable: false\n(?! {4})", "");
     }
 
     /** Returns the contents of the host's files by absolute path. */

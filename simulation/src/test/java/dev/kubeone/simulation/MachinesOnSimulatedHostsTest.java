@@ -322,7 +322,8 @@ class MachinesOnSimulatedHostsTest {
         assertThat(ids(plan(RunKind.RESET, manifest, RunOptions.of(new RunKind.ResetOptions(false, true)))))
                 .noneMatch(id -> id.contains("RemoveMachines"));
         var plan = plan(RunKind.RESET, manifest, RunOptions.NONE);
-        assertThat(plan.stages().get(0).title()).isEqualTo("Remove machines");
+        assertThat(plan.stages().stream().map(stage -> stage.title()))
+                .startsWith("Back up the cluster", "Remove machines");
         plan.steps().filter(step -> step.name().equals("RemoveMachines")).forEach(step -> run(manifest, step));
         assertThat(kubelets()).isEmpty();
     }

@@ -61,7 +61,7 @@ class ResetOnSimulatedHostsTest {
         reset.steps().forEach(this::run);
 
         assertThat(plan(RunKind.RESET).nothingToDo()).isTrue();
-        assertThat(plan(RunKind.INSTALL).hash()).isEqualTo(before.hash());
+        assertThat(plan(RunKind.INSTALL).stages()).isEqualTo(before.stages());
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -135,6 +136,69 @@ class BackupCommandsIT {
                 upgraded.client("backup", "inspect", "prod.tar.age").mustSucceed();
             }
         }
+    }
+
+    @Test
+    void thePrintedManifestIsRestoredOnAnEmptyMachine(@TempDir Path lost, @TempDir Path empty) {
+        var environment = new HashMap<>(LocalClient.SIMULATED);
+        environment.put("SUDO_PASSWORD", "tr1al pa$$");
+        String digest;
+        try (var laptop = new LocalClient(lost, environment)) {
+            LabCluster.write(lost.resolve("kubeone.yaml"), """
+                    apiVersion: kubeone.k8c.io/v1beta2
+                    kind: KubeOneCluster
+                    name: prod
+                    versions: {kubernetes: 1.33.13}
+                    cloudProvider: {none: {}}
+                    controlPlane:
+                      hosts:
+                        - {publicAddress: 192.0.2.11, hostname: cp-1, sshUsername: op, sshPrivateKeyFile: /key, sudoPassword: "env:SUDO_PASSWORD"}
+                    addons: {enable: true, path: deploy/own}
+                    helmReleases:
+                      - {chart: ./charts/shop, namespace: shop, values: [{valuesFile: values.yaml}, {inline: {password: hunter2, port: "80"}}]}
+                    """);
+            laptop.shell("""
+                    mkdir -p deploy/own charts/shop
+                    echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: own, namespace: default}}' >deploy/own/own.yaml
+                    echo '{apiVersion: v2, name: shop, version: 1.0.0}' >charts/shop/Chart.yaml
+                    echo 'color: red' >values.yaml
+                    """).mustSucceed();
+            laptop.client("apply", "-y").mustSucceed();
+            digest = wantedDigest(laptop);
+            laptop.client("backup", "create", "prod").mustSucceed();
+            laptop.client(
+                            "backup",
+                            "download",
+                            "latest",
+                            empty.resolve("prod.tar.age").toString())
+                    .mustSucceed();
+        }
+
+        var key = " --key " + lost.resolve("config/kubeone/backup.key");
+        try (var laptop = new LocalClient(empty, environment)) {
+            var client = "$KUBEONE_HOME/bin/kubeone-client ";
+            laptop.shell(client + "backup inspect prod.tar.age --print-manifest >kubeone.yaml" + key)
+                    .mustSucceed();
+            assertThat(empty.resolve("kubeone.yaml"))
+                    .content()
+                    .contains("env:SUDO_PASSWORD", "hunter2")
+                    .doesNotContain("tr1al", lost.toString());
+
+            assertThat(laptop.shell(client + "restore --dry-run --file prod.tar.age" + key)
+                            .mustSucceed()
+                            .output())
+                    .contains("Extracted addons", "Extracted charts/shop", "Extracted values.yaml", "restore backup")
+                    .doesNotContain("could not read the manifest");
+            assertThat(wantedDigest(laptop)).isEqualTo(digest);
+        }
+    }
+
+    private static String wantedDigest(LocalClient laptop) {
+        return laptop.shell("$KUBEONE_HOME/bin/kubeone-client plan -o json 2>/dev/null")
+                .json()
+                .findValue("record")
+                .required("digest")
+                .asText();
     }
 
     private static void assertFails(Program.Ended ended, int code, String text) {

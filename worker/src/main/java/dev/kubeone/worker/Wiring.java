@@ -190,7 +190,7 @@ final class Wiring implements AutoCloseable {
                 look,
                 new AccessActivitiesImpl(services.hosts(), clusters, services.apis(), backups, Clock.systemUTC()),
                 new FleetActivitiesImpl(connection.client(), clusters, services.apis(), Clock.systemUTC()),
-                new BackupActivitiesImpl(clusters, backups, key),
+                new BackupActivitiesImpl(clusters, backups, key, secrets),
                 new EtcdActivitiesImpl(clusters, openRuns),
                 new RecordActivitiesImpl(
                         locks,

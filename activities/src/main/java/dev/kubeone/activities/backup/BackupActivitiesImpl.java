@@ -11,6 +11,8 @@ import dev.kubeone.model.backup.ScheduledBackup;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.sealing.age.AgeKey;
 import dev.kubeone.steps.backup.BackupRecipients;
@@ -19,6 +21,7 @@ import dev.kubeone.steps.backup.BackupTaker;
 import dev.kubeone.steps.backup.BackupVerifier;
 import dev.kubeone.steps.backup.MemberSnapshots;
 import dev.kubeone.steps.hosts.HostFailures;
+import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.steps.step.StepTime;
 import dev.kubeone.workflows.backup.Mailbox;
@@ -28,6 +31,7 @@ import io.temporal.activity.Activity;
 import io.temporal.api.common.v1.WorkflowExecution;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,8 +45,10 @@ public final class BackupActivitiesImpl implements BackupActivities {
     private final Recipients operators;
     private final EncryptedBackups store;
     private final WorkerKey key;
+    private final Secrets secrets;
 
-    public BackupActivitiesImpl(KnownClusters clusters, EncryptedBackups store, WorkerKey key) {
+    public BackupActivitiesImpl(KnownClusters clusters, EncryptedBackups store, WorkerKey key, Secrets secrets) {
+        this.secrets = secrets;
         this.clusters = clusters;
         this.operators = new Recipients(store, clusters);
         this.store = store;
@@ -77,7 +83,7 @@ public final class BackupActivitiesImpl implements BackupActivities {
                 operators.set(manifest(request), recipients(request));
                 yield new BackupAnswer(List.of(), request.recipients(), "", "");
             }
-            case CREATE -> located(forOperators(take(manifest(request), false)));
+            case CREATE -> located(forOperators(take(manifest(request), request.files(), false)));
             case VERIFY -> verify(store.find(cluster, request.name()), manifest(request));
             case DELETE -> {
                 var backup = store.find(cluster, request.name());
@@ -104,7 +110,7 @@ public final class BackupActivitiesImpl implements BackupActivities {
     @Override
     public Backup takeScheduledBackup(ScheduledBackup request) {
         return withHeartbeats("create a backup", () -> {
-            var taken = take(request.manifest(), true);
+            var taken = take(request.manifest(), null, true);
             if (taken.onlyForWorker()) {
                 // The firing ends here, and the store must not fill up.
                 deleteExpired(request, taken);
@@ -145,7 +151,8 @@ public final class BackupActivitiesImpl implements BackupActivities {
                         : manifest(request).controlPlane().hosts());
     }
 
-    private Backup take(KubeOneCluster manifest, boolean scheduled) {
+    private Backup take(KubeOneCluster manifest, @Nullable FileBundle files, boolean scheduled) {
+        var source = BackupSource.of(content(manifest, files), secrets);
         var origin = Activity.getExecutionContext().getInfo().getWorkflowRunId();
         return clusters.on(
                 manifest,
@@ -153,8 +160,23 @@ public final class BackupActivitiesImpl implements BackupActivities {
                 hosts -> new BackupTaker(hosts::session, store, LOG::info)
                         .take(
                                 new BackupTaker.Order(manifest.name(), origin, scheduled, false, List.of()),
-                                BackupSource.of(manifest),
+                                source,
                                 manifest.controlPlane().hosts()));
+    }
+
+    /** The keys and the data must be backed up even if the files are sealed for a previous key. The manifest then names what is missing. */
+    private UserContent content(KubeOneCluster manifest, @Nullable FileBundle files) {
+        if (files != null) {
+            return secrets.opened(manifest, files);
+        }
+        try {
+            return clusters.lastRun(manifest.name())
+                    .map(last -> secrets.opened(last.manifest(), last.files()))
+                    .orElseGet(() -> secrets.opened(manifest, FileBundle.EMPTY));
+        } catch (OperatorException e) {
+            LOG.warn("{}: backups lack the manifest's files until the next apply: {}", manifest.name(), e.getMessage());
+            return new UserContent(manifest, FileBundle.EMPTY);
+        }
     }
 
     private List<Backup> listed(String cluster, String name) {

@@ -39,7 +39,7 @@ public final class EncryptedBackups implements BackupStore {
 
     private final ArchiveFiles files;
     private final PlainSnapshots plain;
-    private final WorkerKey workerKey;
+
     private final List<AgeKey> keys;
     private final RecipientsFile recipients;
 
@@ -47,7 +47,7 @@ public final class EncryptedBackups implements BackupStore {
         this.files = files;
         this.plain = new PlainSnapshots(
                 files.store(), (backup, content) -> write(new BackupContents(backup, "", Map.of()), content));
-        this.workerKey = workerKey;
+
         this.keys = workerKey.derived("backups").stream().map(AgeKey::of).toList();
         this.recipients = new RecipientsFile(files, workerKey);
     }
@@ -159,8 +159,7 @@ public final class EncryptedBackups implements BackupStore {
                 .toList();
         files.write(cluster, archive(backup), file -> {
             var archive = new BackupArchive(backup, all, file);
-            var digested = new DigestedOutput(
-                    archive.begin(SealedManifest.opened(contents.manifest(), workerKey), contents.files()));
+            var digested = new DigestedOutput(archive.begin(contents.manifest(), contents.files()));
             snapshot.writeTo(digested);
             OpenArchive.requireIntact(backup, digested, place(backup));
             archive.finish();

@@ -103,6 +103,12 @@ public final class KnownClusters {
         return own.explained(what, () -> request.apply(own));
     }
 
+    /** Returns the last request that ran, with its files. */
+    public Optional<RunRequest> lastRun(String cluster) {
+        return Optional.ofNullable(
+                lookUp(new LookupRequest(cluster, LookupRequest.Extent.FILES)).last());
+    }
+
     /** Returns the control planes of the cluster's last runs, or none after its reset. */
     public List<HostConfig> controlPlanes(String cluster) {
         return findIfAvailable(cluster).controlPlanes().stream().findFirst().orElse(List.of());

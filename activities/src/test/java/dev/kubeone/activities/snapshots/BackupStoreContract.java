@@ -11,7 +11,6 @@ import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupBuilder;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.sealing.Sealer;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.sealing.age.AgeHeader;
 import dev.kubeone.sealing.age.AgeInput;
@@ -71,7 +70,8 @@ abstract class BackupStoreContract {
         assertThat(store.clusters()).containsExactly("demo");
         assertThat(backup.recipients()).containsExactly(OPERATOR.recipient());
         assertThat(store.contents(backup).file(CA_KEY).orElseThrow()).asString().isEqualTo("planted key");
-        assertThat(store.contents(backup).manifest()).isEqualTo("auth:\n  password: \"planted $1\\n\"\n");
+        assertThat(store.contents(backup).manifest()).isEqualTo("name: planted\n");
+        assertThat(store.contents(backup).file("addons/a.yaml")).isPresent();
         assertThat(files().list("demo"))
                 .containsExactly("b.json", ARCHIVE, "recipients.txt")
                 .allSatisfy(
@@ -267,8 +267,7 @@ abstract class BackupStoreContract {
     }
 
     private BackupContents contents(String name, String sha256) {
-        var sealed = Sealer.seal(
-                WorkerKey.in(keys.resolve("first")).publicKeyset(), "planted $1\n".getBytes(UTF_8), WorkerKey.PURPOSE);
+
         return new BackupContents(
                 BackupBuilder.builder()
                         .cluster("demo")
@@ -280,8 +279,9 @@ abstract class BackupStoreContract {
                         .bytes(content.length)
                         .sha256(sha256)
                         .build(),
-                "auth:\n  password: \"" + sealed + "\"\n",
-                Map.of(CA_KEY, "planted key".getBytes(UTF_8)));
+                // As release 0.6 wrote a password.
+                "name: planted\n    sudoPassword: \"tr1al\"\n",
+                Map.of(CA_KEY, "planted key".getBytes(UTF_8), "addons/a.yaml", "planted".getBytes(UTF_8)));
     }
 
     private byte[] read(String file) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Create and manage encrypted backups.",
             "A backup contains an etcd snapshot, the CAs, the service account keys, the encryption configuration "
-                    + "and the manifest. The archive and your key are enough to rebuild the cluster."
+                    + "and the manifest with its files. The archive and your key rebuild the cluster on new hosts."
         },
         footer = {"", "Example:", "  kubeone-client backup create -m kubeone.yaml --verify"})
 final class BackupCommand implements Runnable {
@@ -67,7 +67,7 @@ final class BackupCommand implements Runnable {
         return target.withManifest(root, cluster, hostKeys, (manifest, server) -> {
             var dialogue = new BackupDialogue(output.screen(root), server);
             dialogue.ensureRecipients(manifest, given, key.key(root.console()));
-            return dialogue.create(manifest, verify);
+            return dialogue.create(manifest, target.files(), verify);
         });
     }
 

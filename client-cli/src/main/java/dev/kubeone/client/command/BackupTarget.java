@@ -5,7 +5,10 @@ import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.run.WorkerKeys;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.FileBundle;
+import java.util.Map;
 import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -23,6 +26,8 @@ final class BackupTarget {
 
     @Mixin
     private ClusterOption manifest;
+
+    private @Nullable FileBundle files;
 
     /** @param named the positional cluster name, or "" */
     int withName(RootCommand root, String named, ToIntBiFunction<String, Server> action) {
@@ -43,8 +48,7 @@ final class BackupTarget {
             if (loaded == null) {
                 return action.run(given, null, server.at(new Runs(server).siteOf(given)));
             }
-            var sealed = WorkerKeys.sealed(root.withSudoPassword(loaded), "", server, root.console())
-                    .manifest();
+            var sealed = sealed(loaded, server, root);
             return action.run(sealed.name(), sealed, server.at(sealed.site()));
         }
     }
@@ -61,12 +65,22 @@ final class BackupTarget {
         try (var server = root.connect(Purpose.WORK)) {
             var found = loaded == null
                     ? root.withSudoPassword(new Kubeconfigs(server).manifestOf(name), server)
-                    : new Kubeconfigs(server)
-                            .reaching(WorkerKeys.sealed(root.withSudoPassword(loaded), "", server, root.console())
-                                    .manifest());
+                    : new Kubeconfigs(server).reaching(sealed(loaded, server, root));
             hostKeys.confirm(found, server, root.console());
             return action.applyAsInt(found, server.at(found.site()));
         }
+    }
+
+    private KubeOneCluster sealed(ManifestFile loaded, Server server, RootCommand root) {
+        var sealed = WorkerKeys.sealed(root.withSudoPassword(loaded), "", server, root.console());
+        files = sealed.files().withCredentials(Map.of());
+        return sealed.manifest();
+    }
+
+    /** Returns the sealed files of the manifest that was read, or null if the cluster was given by its name. */
+    @Nullable
+    FileBundle files() {
+        return files;
     }
 
     private String name(String named) {

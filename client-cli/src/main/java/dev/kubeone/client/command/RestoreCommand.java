@@ -1,6 +1,7 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.backup.BackupImport;
+import dev.kubeone.client.backup.ManifestFiles;
 import dev.kubeone.client.backup.SnapshotFile;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.dialogue.RunDialogue;
@@ -72,10 +73,15 @@ final class RestoreCommand extends OneOffCommand {
 
     @Override
     ManifestFile load(ManifestOption option, ConsoleContext console) {
-        var loaded = super.load(option, console);
         if (!file.isEmpty()) {
             snapshot = SnapshotFile.verified(console.directory().resolve(file));
         }
+        if (!file.isEmpty() && snapshot.isEmpty()) {
+            ManifestFiles.extractMissing(
+                            key.archive(file, console), console.directory().resolve(option.file()))
+                    .forEach(path -> console.err().println("Extracted " + path + " from " + file));
+        }
+        var loaded = super.load(option, console);
         if (!file.isEmpty() && snapshot.isEmpty()) {
             var archived = key.archive(file, console).backup();
             if (!archived.cluster().equals(loaded.manifest().name())) {

@@ -16,6 +16,7 @@ import dev.kubeone.model.backup.BackupRequest.Action;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.workflows.backup.BackupArchive;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -88,9 +89,11 @@ public final class BackupDialogue {
         requests.send(BackupRequest.of(Action.SET_RECIPIENTS, manifest, "", recipients));
     }
 
-    public int create(KubeOneCluster manifest, boolean verify) {
+    /** @param files null if the cluster was given by its name */
+    public int create(KubeOneCluster manifest, @Nullable FileBundle files, boolean verify) {
         screen.say("Backing up " + manifest.name() + "…");
-        var created = requests.send(BackupRequest.of(Action.CREATE, manifest, "", List.of()));
+        var created =
+                requests.send(new BackupRequest(Action.CREATE, manifest.name(), "", manifest, List.of(), "", files));
         var backup = created.backup();
         screen.say("Created backup " + backup.name() + " (revision " + backup.revision() + ", "
                 + BackupText.size(backup.bytes()) + "): " + created.detail());
@@ -100,7 +103,8 @@ public final class BackupDialogue {
     /** @param manifest null to ask the hosts that the worker knows */
     public int list(String cluster, @Nullable KubeOneCluster manifest) {
         var found = requests.list(cluster);
-        var onHosts = requests.send(new BackupRequest(Action.LIST_ON_HOSTS, cluster, "", manifest, List.of(), ""));
+        var onHosts =
+                requests.send(new BackupRequest(Action.LIST_ON_HOSTS, cluster, "", manifest, List.of(), "", null));
         onHosts.detail().lines().forEach(problem -> notice("warning: " + problem));
         var stored = found.backups().stream().map(Backup::name).toList();
         var all = Stream.concat(

@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A backup archive on this machine. Reading it requires neither a server nor a worker. Every method throws {@link
@@ -28,6 +29,11 @@ public record ArchiveFile(Path path, BackupKeyFile key) {
     /** Reads the manifest from the start of the archive. It may contain secrets. */
     public String manifest() {
         return read(file -> open(file).manifest());
+    }
+
+    /** Reads the files from the start of the archive. See {@link OpenArchive#files}. */
+    Map<String, byte[]> files() {
+        return read(file -> open(file).files());
     }
 
     /** Reads the whole archive and verifies it. */

@@ -31,7 +31,8 @@ public record BackupImport(Server server, ConsoleContext console) {
                 backup.name(),
                 null,
                 archive.ownRecipients(),
-                sealed(archive.fileKey()));
+                sealed(archive.fileKey()),
+                null);
         return new BackupRequests(server).upload(request, archive::copyTo);
     }
 
@@ -39,7 +40,13 @@ public record BackupImport(Server server, ConsoleContext console) {
     public BackupAnswer run(String cluster, SnapshotFile snapshot) {
         var fileKey = AgeHeader.newFileKey();
         var request = new BackupRequest(
-                BackupRequest.Action.IMPORT_SNAPSHOT, cluster, snapshot.sha256(), null, List.of(), sealed(fileKey));
+                BackupRequest.Action.IMPORT_SNAPSHOT,
+                cluster,
+                snapshot.sha256(),
+                null,
+                List.of(),
+                sealed(fileKey),
+                null);
         return new BackupRequests(server).upload(request, sink -> {
             try {
                 var encrypted = new AgeOutput(sink, fileKey);

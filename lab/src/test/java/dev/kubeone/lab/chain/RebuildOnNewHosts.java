@@ -9,12 +9,23 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All hosts, the worker's state and the Temporal server are lost. An archive and its key rebuild the cluster at other addresses. */
+/** All hosts, the manifest with its files, the worker's state and the Temporal server are lost. An archive and its key rebuild the cluster at other addresses. */
 final class RebuildOnNewHosts extends Scenario {
     @Override
     void run() throws IOException {
         invariants.announceRestoreOf(Yaml.read(Files.readString(file("opened/backup.json"))));
         lab.loseState();
+        shell("rm -r addons charts hello.yaml");
+        cluster.use(lab.client(
+                        "backup",
+                        "inspect",
+                        file(ExportBackup.ARCHIVE).toString(),
+                        "--key",
+                        file(ExportBackup.KEY).toString(),
+                        "--print-manifest")
+                .mustSucceed()
+                .output());
+        assertThat(cluster.text()).contains("env:E2E_REGISTRY_PASSWORD");
         replace(cluster.controlPlanes, hosts.controlPlane(7), 1);
         replace(cluster.workers, hosts.worker(3), 2);
         cluster.endpoint("host: " + cluster.address(1));

@@ -5,7 +5,9 @@ import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.NamedFiles;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A file that the manifest references.
@@ -20,6 +22,7 @@ public record NamedFile(String field, String path, FileKind kind) {
     /** Inline certificates are transferred in the same way as a certificate file. */
     public static final String BUNDLE = "certificateAuthority.bundle";
 
+    public static final String ADDONS = "addons.path";
     public static final String AUDIT_POLICY = "features.staticAuditLog.config.policyFilePath";
     public static final String EVENT_RATE_LIMIT = "features.eventRateLimit.config.configFilePath";
     public static final String POD_NODE_SELECTOR = "features.podNodeSelector.config.configFilePath";
@@ -54,6 +57,21 @@ public record NamedFile(String field, String path, FileKind kind) {
         }
         values(cluster, files);
         return List.copyOf(files);
+    }
+
+    /** Returns every path of a file or directory that is sent with the manifest, by its field. */
+    public static Map<String, String> paths(KubeOneCluster cluster) {
+        var paths = new LinkedHashMap<String, String>();
+        of(cluster).forEach(file -> paths.put(file.field(), file.path()));
+        for (int i = 0; i < cluster.helmReleases().size(); i++) {
+            if (cluster.helmReleases().get(i).besideManifest()) {
+                paths.put(helmChart(i), cluster.helmReleases().get(i).chart());
+            }
+        }
+        if (cluster.addons().enable() && !cluster.addons().path().isEmpty()) {
+            paths.put(ADDONS, cluster.addons().path());
+        }
+        return paths;
     }
 
     /** Returns the identifier of the source of a file on hosts. */

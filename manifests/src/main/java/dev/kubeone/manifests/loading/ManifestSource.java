@@ -67,6 +67,15 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
         return reading;
     }
 
+    /** Reads and validates the manifest as if the files that it references were valid. */
+    public ReadResult readAlone() {
+        return ManifestReader.of(content(file, directory))
+                .named(file)
+                .over(terraform)
+                .with(credentials)
+                .read();
+    }
+
     private ManifestReader reader(byte[] content, DirectoryFiles files) {
         return ManifestReader.of(content)
                 .named(file)

@@ -13,11 +13,10 @@ import dev.kubeone.manifests.schema.Shape;
 import dev.kubeone.manifests.schema.Type;
 import java.util.Collection;
 
-/** Removes empty values and masks secrets in the data of a manifest. */
-final class Fields {
-    private Fields() {}
+/** Removes empty values from the data of a manifest, and may mask its secrets. */
+record Fields(boolean masks) {
 
-    static JsonNode of(Type<?> type, JsonNode data) {
+    JsonNode of(Type<?> type, JsonNode data) {
         if (type instanceof Shape<?> shape && data.isObject()) {
             return fields(shape, data);
         }
@@ -32,17 +31,20 @@ final class Fields {
             data.forEach(item -> result.add(of(list.item(), item)));
             return result;
         }
+        if (!masks) {
+            return data;
+        }
         if (type instanceof Secret && data.isTextual()) {
             return TextNode.valueOf(Masks.secret(data.textValue()));
         }
         return Masks.unknown(data);
     }
 
-    private static JsonNode entry(Type<?> type, String key, JsonNode value) {
-        return value.isContainerNode() ? of(type, value) : Masks.entry(key, value);
+    private JsonNode entry(Type<?> type, String key, JsonNode value) {
+        return value.isContainerNode() || !masks ? of(type, value) : Masks.entry(key, value);
     }
 
-    private static JsonNode fields(Shape<?> shape, JsonNode data) {
+    private JsonNode fields(Shape<?> shape, JsonNode data) {
         ObjectNode result = JsonNodeFactory.instance.objectNode();
         for (Field<?> field : shape.fields()) {
             JsonNode value = data.path(field.name());

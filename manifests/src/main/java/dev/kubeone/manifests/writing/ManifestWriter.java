@@ -14,7 +14,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 
 /**
  * Serializes a manifest, including defaults and omitting empty values. The output is deterministic and parses back to
- * the same manifest. Values that may be secrets are never written.
+ * the same manifest. Values that may be secrets are masked.
  */
 public final class ManifestWriter {
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -32,15 +32,23 @@ public final class ManifestWriter {
     private ManifestWriter() {}
 
     public static String yaml(KubeOneCluster cluster) {
-        return write(YAML, cluster);
+        return yaml(tree(cluster));
+    }
+
+    public static String yaml(JsonNode tree) {
+        return write(YAML, tree);
     }
 
     public static String json(KubeOneCluster cluster) {
-        return write(JSON, cluster) + "\n";
+        return write(JSON, tree(cluster)) + "\n";
     }
 
     /** Returns the fields as a JSON tree. */
     public static JsonNode tree(KubeOneCluster cluster) {
+        return new Fields(true).of(ClusterFields.SHAPE, data(cluster));
+    }
+
+    private static JsonNode data(KubeOneCluster cluster) {
         ObjectNode data = JSON.valueToTree(cluster);
         // These fields keep what a cluster has only while they are unset.
         if (cluster.features().encryptionProviders().unset()) {
@@ -49,12 +57,17 @@ public final class ManifestWriter {
         if (cluster.features().nodeLocalDNS().equals(Features.NodeLocalDns.UNSET)) {
             data.withObject("/features").remove("nodeLocalDNS");
         }
-        return Fields.of(ClusterFields.SHAPE, data);
+        return data;
     }
 
-    private static String write(ObjectMapper mapper, KubeOneCluster cluster) {
+    /** The only form in which no value is masked. It is for an encrypted file. */
+    public static JsonNode unmasked(KubeOneCluster cluster) {
+        return new Fields(false).of(ClusterFields.SHAPE, data(cluster));
+    }
+
+    private static String write(ObjectMapper mapper, JsonNode tree) {
         try {
-            return mapper.writeValueAsString(tree(cluster));
+            return mapper.writeValueAsString(tree);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("could not serialize the manifest", e);
         }

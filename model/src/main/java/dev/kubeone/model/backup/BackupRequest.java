@@ -1,6 +1,8 @@
 package dev.kubeone.model.backup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.FileBundle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param recipients age public keys: the operators' for SET_RECIPIENTS and IMPORT, or a temporary one that protects a
  *     SNAPSHOT in transit
  * @param sealedFileKey for IMPORT and IMPORT_SNAPSHOT, the key of that one file, sealed for the worker
+ * @param files for CREATE, those of the manifest; null to archive the manifest that ran last
  */
 public record BackupRequest(
         Action action,
@@ -19,7 +22,8 @@ public record BackupRequest(
         String name,
         @Nullable KubeOneCluster manifest,
         List<String> recipients,
-        String sealedFileKey) {
+        String sealedFileKey,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FileBundle files) {
 
     /** The encryption context of {@link #sealedFileKey}. */
     public static final String FILE_KEY = "the key of a backup archive";
@@ -64,10 +68,10 @@ public record BackupRequest(
     }
 
     public static BackupRequest of(Action action, String cluster, String name, List<String> recipients) {
-        return new BackupRequest(action, cluster, name, null, recipients, "");
+        return new BackupRequest(action, cluster, name, null, recipients, "", null);
     }
 
     public static BackupRequest of(Action action, KubeOneCluster manifest, String name, List<String> recipients) {
-        return new BackupRequest(action, manifest.name(), name, manifest, recipients, "");
+        return new BackupRequest(action, manifest.name(), name, manifest, recipients, "", null);
     }
 }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -83,7 +84,11 @@ public final class BackupTaker {
                 .encryptionConfig(state.encryptionConfig())
                 .build();
         progress.accept("copying " + file.bytes() + " bytes to " + store.place(backup));
-        return store.keep(new BackupContents(backup, source.manifest(), state.files()), snapshot::writeTo);
+        var files = new TreeMap<>(state.files());
+        files.putAll(source.files());
+        return store.keep(
+                new BackupContents(backup, source.manifest().apply(state.kubernetesVersion()), files),
+                snapshot::writeTo);
     }
 
     private static String name(Order order, Instant takenAt) {

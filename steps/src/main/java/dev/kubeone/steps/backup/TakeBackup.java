@@ -2,7 +2,9 @@ package dev.kubeone.steps.backup;
 
 import dev.kubeone.model.backup.Retention;
 import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
@@ -81,7 +83,7 @@ public final class TakeBackup implements ClusterStep<TakeBackup.Inputs> {
                 inputs.keep().isPresent(),
                 inputs.recipients().orElse(List.of()));
         var source = inputs.project().isPresent()
-                ? BackupSource.of(Objects.requireNonNull(input.source()).manifest())
+                ? BackupSource.of(content(Objects.requireNonNull(input.source())), context.secrets())
                 : BackupSource.of(inputs.manifest().orElse(""), input.controlPlanes());
         var backup = new BackupTaker(context::session, store, context.progress()::line)
                 .take(order, source, input.controlPlanes());
@@ -95,5 +97,9 @@ public final class TakeBackup implements ClusterStep<TakeBackup.Inputs> {
                         + store.place(backup) + (expired.isEmpty() ? "" : "; old backups deleted: " + expired.size()),
                 0,
                 BackupRecipients.missing(backup).map(Failure::sentence).stream().toList());
+    }
+
+    private static UserContent content(ObjectSource source) {
+        return new UserContent(source.manifest(), source.files());
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
  * Everything in a backup except the snapshot. A bare snapshot has no manifest and no files.
  *
  * @param manifest the manifest as YAML with its inline secrets decrypted, or ""
- * @param files contents by absolute host path, such as /etc/kubernetes/pki/ca.key; they include private keys
+ * @param files contents by absolute host path, such as /etc/kubernetes/pki/ca.key, or by their path relative to the manifest
  */
 public record BackupContents(Backup backup, String manifest, Map<String, byte[]> files) {
 

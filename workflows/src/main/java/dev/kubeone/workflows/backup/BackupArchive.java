@@ -16,7 +16,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
- * Writes a backup as a tar file encrypted with age. The entries are the metadata, the manifest, the host's files, and
+ * Writes a backup as a tar file encrypted with age. The entries are the metadata, the manifest, the files of the host and of the manifest, and
  * last the snapshot, so that everything else can be read without it.
  */
 public final class BackupArchive {
@@ -26,6 +26,7 @@ public final class BackupArchive {
     static final String METADATA = "backup.json";
     static final String MANIFEST = "kubeone.yaml";
     static final String FILES = "files";
+    static final String PROJECT = "project/";
     static final String SNAPSHOT = "snapshot.db";
 
     private static final int OWNER_ONLY = 0600;
@@ -50,13 +51,13 @@ public final class BackupArchive {
     /**
      * Writes everything but the snapshot, and returns the stream for it.
      *
-     * @param files contents by absolute host path
+     * @param files contents by absolute host path, or by their path relative to the manifest
      */
     public OutputStream begin(String manifest, Map<String, byte[]> files) throws IOException {
         add(METADATA, json(backup));
         add(MANIFEST, manifest.getBytes(UTF_8));
         for (var file : new TreeMap<>(files).entrySet()) {
-            add(FILES + file.getKey(), file.getValue());
+            add((file.getKey().startsWith("/") ? FILES : PROJECT) + file.getKey(), file.getValue());
         }
         start(SNAPSHOT, backup.bytes());
         return tar;

@@ -23,7 +23,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 public final class OpenArchive {
 
     /** The limit for all entries except the snapshot, which are kept in memory. */
-    private static final int SMALL_FILES = 32 * 1024 * 1024;
+    private static final int SMALL_FILES = 128 * 1024 * 1024;
 
     private final InputStream plain;
     private final TarArchiveInputStream tar;
@@ -90,16 +90,20 @@ public final class OpenArchive {
     /** Returns the manifest as YAML. It may contain secrets. */
     public String manifest() {
         return new String(entries.getOrDefault(BackupArchive.MANIFEST, new byte[0]), UTF_8)
+                // Release 0.6 stored the values behind these references. A manifest with them is invalid.
+                .replaceAll("(?m)^ +(sudoPassword|sshPrivateKeyPassphrase): \"(?!env:|file:).*\n", "")
                 // Release 0.6 wrote this for an unset field, which must not decrypt a cluster.
                 .replaceFirst("(?m)^  encryptionProviders:\n    enable: false\n(?! {4})", "");
     }
 
-    /** Returns the contents of the host's files by absolute path. */
+    /** Returns the host's files by absolute path, and the manifest's by their path relative to it. */
     public Map<String, byte[]> files() {
         var files = new TreeMap<String, byte[]>();
         entries.forEach((name, content) -> {
             if (name.startsWith(BackupArchive.FILES + "/")) {
                 files.put(name.substring(BackupArchive.FILES.length()), content);
+            } else if (name.startsWith(BackupArchive.PROJECT) && !name.contains("//")) {
+                files.put(name.substring(BackupArchive.PROJECT.length()), content);
             }
         });
         return Collections.unmodifiableMap(files);

@@ -75,7 +75,10 @@ public record Reach(
         }
         if (input instanceof BackupRequest backup) {
             var manifest = backup.manifest();
-            return (manifest == null ? named(List.of()) : of(manifest, FileBundle.EMPTY, false)).and(backup.cluster());
+            return (manifest == null
+                            ? named(List.of())
+                            : of(manifest, Objects.requireNonNullElse(backup.files(), FileBundle.EMPTY), false))
+                    .and(backup.cluster());
         }
         if (input instanceof LookupRequest lookup) {
             return named(List.of(lookup.cluster()));

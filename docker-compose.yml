@@ -91,7 +91,7 @@ services:
       KUBEONE_ALLOWED_SIGNERS: /ssh/allowed_signers
       # Address of the metrics and health endpoints.
       KUBEONE_MONITORING: 0.0.0.0:9464
-      # Store for etcd snapshots. Defaults to the worker volume.
+      # Store for backups. Defaults to the worker volume.
       KUBEONE_SNAPSHOTS: ${KUBEONE_SNAPSHOTS:-}
       KUBEONE_SNAPSHOTS_ENDPOINT: ${KUBEONE_SNAPSHOTS_ENDPOINT:-}
       KUBEONE_SNAPSHOTS_ENCRYPTION: ${KUBEONE_SNAPSHOTS_ENCRYPTION:-}

@@ -22,7 +22,7 @@ allowedSigners: []
 # Host keys in known_hosts format, unless the manifests pin them.
 knownHosts: ""
 
-# Where all replicas store etcd snapshots and backups. Set either bucket or existingClaim.
+# Where all replicas store backups. Set either bucket or existingClaim.
 snapshots:
   # s3://BUCKET/PREFIX. Set the credentials and other KUBEONE_SNAPSHOTS_* variables in env or envFrom.
   bucket: ""

@@ -11,4 +11,4 @@ clusterNetwork:
 controlPlane:
   hosts:
     - publicAddress: 203.0.113.11
-addons: {deleteData: [PersistentVolumeClaim/shop/data, Namespace/shop, CustomResourceDefinition/pumps.example.com]}
+addons: {deleteData: [StatefulSet/shop/db, PersistentVolumeClaim/shop/data, Namespace/shop, CustomResourceDefinition/pumps.example.com]}

@@ -169,7 +169,7 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
                         .flatMap(feature -> feature.onCluster().stream())
                         .flatMap(step -> step.all(view).stream())
                         .toList(),
-                Stream.of(new UserDataPruned(), new LostHelmValues())
+                Stream.of(new UserDataPruned(), new LostHelmValues(false))
                         .flatMap(guard -> guard.warnings(view).stream())
                         .toList());
     }

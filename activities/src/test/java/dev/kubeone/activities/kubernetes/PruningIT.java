@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NeedsLab
 class PruningIT {
     private static final String DELETED = "deleted";
+    private static final String CLAIM_SPEC = "{accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}";
 
     @TempDir
     private static Path folder;
@@ -95,6 +97,72 @@ class PruningIT {
                 .containsExactly(definition + " with 2 Pump objects will be deleted, as addons.deleteData allows");
         cluster.apply(allowed);
         assertThat(cluster.uids(data)).containsExactly(DELETED, uids.get(1), uids.get(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"owner-removed", "owner-uninstalled", "owner-upgraded"})
+    void whateverOwnsAClaimIsKeptUntilTheManifestAllowsItsDeletion(String path) {
+        cluster.create(namespace(path));
+        cluster.create(definition(path));
+        createPumps(path, "served");
+        String[] owners = {
+            object(path + ".test/v1", "Pump", path, "database", ""),
+            configMap(path, "direct"),
+            statefulSet(path, "deleting", "Delete")
+        };
+        String[] others = {statefulSet(path, "retaining", "Retain"), configMap(path, "plain")};
+        var all = Stream.concat(Stream.of(owners), Stream.of(others)).toArray(String[]::new);
+        cluster.apply(path.equals("owner-removed") ? NOTHING.addon("shop", all) : NOTHING.release(path, "", all));
+        var between = cluster.create(object("v1", "ConfigMap", path, "between", ownedBy(owners[0])));
+        createClaim(
+                path,
+                "of-database",
+                ownedBy(configMap(path, between.getMetadata().getName())));
+        createClaim(path, "of-direct", ownedBy(owners[1]));
+        createClaim(path, "data-deleting-0", "");
+        createClaim(path, "data-retaining-0", "");
+        var uids = cluster.uids(owners);
+        var after = path.equals("owner-upgraded") ? NOTHING.release(path, "", configMap(path, "new")) : NOTHING;
+
+        var result = cluster.apply(after);
+
+        assertThat(cluster.uids(owners)).isEqualTo(uids);
+        assertThat(cluster.uids(others)).containsOnly(DELETED);
+        assertThat(result)
+                .contains(
+                        "Pump " + path + "/database with 1 PersistentVolumeClaim (of-database)",
+                        "StatefulSet " + path + "/deleting with 1 PersistentVolumeClaim (data-deleting-0)");
+
+        var allowed = cluster.plan(after.settings("deleteData: [Pump/" + path + "/database]"));
+        assertThat(allowed.warnings()).singleElement().asString().contains("(of-database) will be deleted");
+        cluster.apply(allowed);
+        assertThat(cluster.uids(owners)).containsExactly(DELETED, uids.get(1), uids.get(2));
+    }
+
+    private static String statefulSet(String namespace, String name, String whenDeleted) {
+        return object("apps/v1", "StatefulSet", namespace, name, """
+                spec:
+                  serviceName: db
+                  selector: {matchLabels: {app: db}}
+                  persistentVolumeClaimRetentionPolicy: {whenDeleted: %s}
+                  template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "db:1"}]}}
+                  volumeClaimTemplates:
+                    - {metadata: {name: data}, spec: %s}
+                """.formatted(whenDeleted, CLAIM_SPEC));
+    }
+
+    private static String ownedBy(String yaml) {
+        var owner = cluster.find(yaml).orElseThrow();
+        return "  ownerReferences: [{apiVersion: %s, kind: %s, name: %s, uid: %s}]"
+                .formatted(
+                        owner.getApiVersion(),
+                        owner.getKind(),
+                        owner.getMetadata().getName(),
+                        owner.getMetadata().getUid());
+    }
+
+    private static void createClaim(String namespace, String name, String owner) {
+        cluster.create(object("v1", "PersistentVolumeClaim", namespace, name, owner + "\nspec: " + CLAIM_SPEC));
     }
 
     private static void createPumps(String group, String... names) {

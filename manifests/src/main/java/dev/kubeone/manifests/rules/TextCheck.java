@@ -54,10 +54,11 @@ public enum TextCheck implements Check<String> {
     RELEASE_NAME("name", "a Helm release name (at most 53 lowercase letters, digits, - and .)", "", Names::release),
     DATA_OBJECT(
             "object",
-            "CustomResourceDefinition/NAME, Namespace/NAME, PersistentVolume/NAME or PersistentVolumeClaim/NAMESPACE/NAME",
+            "KIND/NAMESPACE/NAME, or KIND/NAME for a kind without a namespace",
             "Copy it from the warning in the plan",
             value -> value.matches(
-                    "(CustomResourceDefinition|Namespace|PersistentVolume|PersistentVolumeClaim/[a-z0-9-]+)/[a-z0-9.-]+")),
+                    "(?!(PersistentVolumeClaim|(CustomResourceDefinition|Namespace|PersistentVolume)/[^/]+)/[^/]+$)"
+                            + "[A-Z][A-Za-z0-9]*(/[a-z0-9-]+)?/[a-z0-9.-]+")),
     METADATA_KEY("key", "a label or annotation key such as example.com/zone", "", Names::qualified),
     FLAG("flag", "a flag name without leading dashes, such as v", "", Names::flag),
     FEATURE_GATE("feature gate", "a feature gate name such as SidecarContainers", "", Names::featureGate),

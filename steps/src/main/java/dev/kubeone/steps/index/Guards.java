@@ -94,7 +94,6 @@ public final class Guards {
                         new ReferencesResolve(),
                         new AddonsExist(),
                         new ChartsCanBeFetched(),
-                        new LostHelmValues(),
                         new UserDataPruned());
             case INSTALL ->
                 Stream.of(
@@ -103,6 +102,7 @@ public final class Guards {
                         new AwsNodeNames(),
                         new UnsupportedFields(),
                         new ObjectsAccepted(),
+                        new LostHelmValues(true),
                         new EtcdVoters());
             case JOIN -> Stream.of(new TakenOver(), new EarlierCluster());
         };

@@ -3,7 +3,6 @@ package dev.kubeone.activities.kubernetes.addons;
 import dev.kubeone.activities.kubernetes.objects.ApplySet;
 import dev.kubeone.activities.kubernetes.objects.Fabric8Objects;
 import dev.kubeone.activities.kubernetes.objects.Metadata;
-import dev.kubeone.activities.kubernetes.objects.SetMembers;
 import dev.kubeone.model.facts.Leftover;
 import dev.kubeone.model.facts.Leftover.Fate;
 import dev.kubeone.steps.kubernetes.Pruned;
@@ -41,10 +40,12 @@ final class Pruner {
 
     /** The objects that earlier runs kept, and that no set contains again. */
     static List<HasMetadata> kept(KubernetesClient client) {
-        return SetMembers.labelled(client, UserData.KINDS, List.of(KEPT_LABEL)).stream()
-                .filter(object ->
-                        !ApplySet.isMember(object) && object.getMetadata().getDeletionTimestamp() == null)
-                .toList();
+        return new UserData(client)
+                .holders(KEPT_LABEL).stream()
+                        .filter(object -> isKept(object)
+                                && !ApplySet.isMember(object)
+                                && object.getMetadata().getDeletionTimestamp() == null)
+                        .toList();
     }
 
     static boolean isKept(HasMetadata object) {
@@ -75,13 +76,17 @@ final class Pruner {
      * @param alsoDeleted UIDs of other objects that are deleted by then
      */
     List<Decision> decide(List<HasMetadata> objects, Set<String> alsoDeleted) {
+        if (objects.isEmpty()) {
+            return List.of();
+        }
+        var data = new UserData(client);
         var deleted = new HashSet<>(alsoDeleted);
         var decisions = new ArrayList<Decision>();
         var innermostFirst = objects.stream()
                 .sorted(Comparator.comparingInt(object -> UserData.KINDS.indexOf(ApplySet.kind(object))))
                 .toList();
         for (var object : innermostFirst) {
-            var contents = new UserData(client).in(object, deleted);
+            var contents = data.in(object, deleted);
             var fate = contents.isEmpty() || mayLoseData(object, objects) ? Fate.DELETED : Fate.KEPT;
             if (fate == Fate.DELETED) {
                 deleted.add(object.getMetadata().getUid());

@@ -2,10 +2,12 @@ package dev.kubeone.activities.kubernetes.addons;
 
 import dev.kubeone.activities.kubernetes.api.ParallelQueries;
 import dev.kubeone.activities.kubernetes.objects.ApplySet;
+import dev.kubeone.activities.kubernetes.objects.Metadata;
 import dev.kubeone.model.facts.Leftover;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Determines what a run would prune, in pruning order: sets first, then Helm releases. Changes nothing. */
 final class PruningPreview {
@@ -87,8 +90,18 @@ final class PruningPreview {
     }
 
     private List<HasMetadata> namedInDeleteData() {
-        return ParallelQueries.map(new TreeSet<>(deleteData), this::find).stream()
-                .flatMap(Optional::stream)
+        var byKind = new TreeSet<>(deleteData)
+                .stream()
+                        .collect(Collectors.partitioningBy(id -> UserData.KINDS.stream()
+                                .anyMatch(kind -> id.startsWith(kind.split("\\.", 2)[0] + "/"))));
+        var others = byKind.getOrDefault(false, List.of());
+        var owners = others.isEmpty() ? List.<HasMetadata>of() : new ClaimOwners(client).all();
+        return Stream.concat(
+                        ParallelQueries.map(byKind.getOrDefault(true, List.of()), this::find).stream()
+                                .flatMap(Optional::stream),
+                        owners.stream()
+                                .filter(owner -> others.contains(Metadata.id(owner)))
+                                .sorted(Comparator.comparing(Metadata::id)))
                 .filter(object -> isUnwanted(object) && object.getMetadata().getDeletionTimestamp() == null)
                 .toList();
     }

@@ -55,16 +55,20 @@ final class ReleaseObjects {
     }
 
     static Optional<HasMetadata> find(KubernetesClient client, Revision revision, KubeObject stored) {
-        var served = client.getApiResources(stored.apiVersion());
-        return Stream.ofNullable(served)
+        return find(client, stored.apiVersion(), stored.kind(), revision.namespaceOf(stored), stored.name());
+    }
+
+    /** Returns empty if the object does not exist, or its kind is not served. */
+    static Optional<HasMetadata> find(
+            KubernetesClient client, String apiVersion, String kind, String namespace, String name) {
+        return Stream.ofNullable(client.getApiResources(apiVersion))
                 .flatMap(list -> list.getResources().stream())
-                .filter(each ->
-                        each.getKind().equals(stored.kind()) && !each.getName().contains("/"))
+                .filter(each -> each.getKind().equals(kind) && !each.getName().contains("/"))
                 .findFirst()
-                .map(each -> ResourceDefinitionContext.fromApiResource(stored.apiVersion(), each))
+                .map(each -> ResourceDefinitionContext.fromApiResource(apiVersion, each))
                 .map(context -> client.genericKubernetesResources(context)
-                        .inNamespace(revision.namespaceOf(stored))
-                        .withName(stored.name())
+                        .inNamespace(namespace)
+                        .withName(name)
                         .get());
     }
 

@@ -6,7 +6,6 @@ import dev.kubeone.activities.kubernetes.api.ApiNames;
 import dev.kubeone.activities.kubernetes.objects.ApplySet;
 import dev.kubeone.activities.kubernetes.objects.Metadata;
 import dev.kubeone.activities.kubernetes.objects.ObjectComparison;
-import dev.kubeone.activities.kubernetes.objects.SetMembers;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.steps.kubernetes.Pruned;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
@@ -44,9 +43,10 @@ final class ReleasePruning {
 
     /** Before an upgrade. The chart may no longer contain these objects, and Helm would delete them. */
     void protect(String release, List<Revision> current, Set<String> wantedByAddons) {
-        SetMembers.labelled(client, UserData.KINDS, List.of(HelmOwnership.SELECTOR)).stream()
-                .filter(object -> HelmOwnership.owner(object).equals(release))
-                .forEach(object -> ReleaseObjects.protect(client, object));
+        new UserData(client)
+                .holders(HelmOwnership.SELECTOR).stream()
+                        .filter(object -> HelmOwnership.owner(object).equals(release))
+                        .forEach(object -> ReleaseObjects.protect(client, object));
         for (var revision : current) {
             var named = revision.manifest().objects().stream()
                     .filter(each -> wantedByAddons.contains(each.kind() + "/" + each.name())
@@ -103,13 +103,21 @@ final class ReleasePruning {
                         .collect(Collectors.toSet()));
         var kept = pruner.markSurvivors(decisions);
         var deleted = Pruner.deleted(decisions);
+        var withData = Stream.concat(
+                        DATA_KINDS.stream(),
+                        new ClaimOwners(client)
+                                .all().stream()
+                                        .filter(owner -> HelmOwnership.owner(owner)
+                                                .equals(newest.namespace() + "/" + newest.release()))
+                                        .map(HasMetadata::getKind))
+                .toList();
         var documents = Stream.concat(
                         live.stream()
                                 .filter(each -> deleted.contains(
                                         each.object().getMetadata().getUid()))
                                 .map(each -> each.stored().json()),
                         newest.manifest().unreadable().stream()
-                                .filter(text -> DATA_KINDS.stream().noneMatch(text::contains)))
+                                .filter(text -> withData.stream().noneMatch(text::contains)))
                 .toList();
         if (documents.size()
                 < newest.manifest().objects().size()

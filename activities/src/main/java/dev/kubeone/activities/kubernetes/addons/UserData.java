@@ -3,6 +3,7 @@ package dev.kubeone.activities.kubernetes.addons;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.activities.kubernetes.api.ParallelQueries;
 import dev.kubeone.activities.kubernetes.objects.ApplySet;
+import dev.kubeone.activities.kubernetes.objects.SetMembers;
 import dev.kubeone.activities.kubernetes.pods.PodDiagnosis;
 import dev.kubeone.model.plan.Count;
 import io.fabric8.kubernetes.api.model.APIResourceList;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the user data that deleting an object would destroy. */
@@ -29,7 +31,7 @@ final class UserData {
     static final String NAMESPACE = "Namespace";
     private static final String VOLUME = "PersistentVolume";
 
-    /** The kinds that can have user data, in the form of {@link ApplySet#kind}. Each may contain the ones before it. */
+    /** The kinds that can have user data without owning a claim, in the form of {@link ApplySet#kind}. Each may contain the ones before it. */
     static final List<String> KINDS = List.of(CLAIM, VOLUME, DEFINITION + ".apiextensions.k8s.io", NAMESPACE);
 
     /** Beyond this many objects of a kind, the rest is counted without being read. */
@@ -46,9 +48,19 @@ final class UserData {
     private static final String METRICS = "metrics.k8s.io";
 
     private final KubernetesClient client;
+    private final ClaimOwners owners;
 
     UserData(KubernetesClient client) {
         this.client = client;
+        this.owners = new ClaimOwners(client);
+    }
+
+    /** Returns the objects that can have user data and match a selector, and all that own a claim. */
+    List<HasMetadata> holders(String selector) {
+        return Stream.concat(
+                        SetMembers.labelled(client, KINDS, List.of(selector)).stream(),
+                        owners.all().stream().filter(owner -> !isPossibleIn(owner)))
+                .toList();
     }
 
     static boolean isPossibleIn(HasMetadata object) {
@@ -62,12 +74,12 @@ final class UserData {
      */
     String in(HasMetadata object, Set<String> deleted) {
         if (!isPossibleIn(object)) {
-            return "";
+            return owners.ownedBy(object);
         }
         try {
             return switch (object.getKind()) {
-                case DEFINITION -> customResources(object, deleted);
-                case NAMESPACE -> contents(object.getMetadata().getName(), deleted);
+                case DEFINITION -> orOwned(object, customResources(object, deleted));
+                case NAMESPACE -> orOwned(object, contents(object.getMetadata().getName(), deleted));
                 default -> volume(object);
             };
         } catch (KubernetesClientException e) {
@@ -77,6 +89,10 @@ final class UserData {
             return unknown(
                     e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
         }
+    }
+
+    private String orOwned(HasMetadata object, String contents) {
+        return contents.isEmpty() ? owners.ownedBy(object) : contents;
     }
 
     private static String unknown(@Nullable String reason) {

@@ -8,6 +8,7 @@ import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.etcd.data.EtcdVoters;
+import dev.kubeone.steps.helm.LostHelmValues;
 import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.index.ObjectsAccepted;
@@ -46,6 +47,7 @@ public final class ReconcileOperation implements Operation {
                         view.fixes(DriftKind.files) || view.fixes(DriftKind.containerd)
                                 ? LostSettings.Extent.DIFFERING
                                 : LostSettings.Extent.NOTHING),
+                new LostHelmValues(view.fixes(DriftKind.addons)),
                 new NewerComponents(view.fixes(DriftKind.addons) || view.fixes(DriftKind.containerd))));
         if (view.fixes(DriftKind.containerd)) {
             guards.add(new OtherContainerRuntimes());

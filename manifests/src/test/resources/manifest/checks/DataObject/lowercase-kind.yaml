@@ -11,4 +11,4 @@ clusterNetwork:
 controlPlane:
   hosts:
     - publicAddress: 203.0.113.11
-addons: {deleteData: [Deployment/shop/web]}
+addons: {deleteData: [deployment/shop/web]}

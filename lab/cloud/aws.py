@@ -7,13 +7,16 @@ For tests, GET /lab describes the account, DELETE /lab/INSTANCE terminates an in
 """
 
 import base64
+import io
 import json
 import os
+import re
 import shlex
 import signal
 import sys
 import threading
 from typing import Any
+from urllib.parse import parse_qs
 
 from moto.server import DomainDispatcherApplication, create_backend_app
 from werkzeug import Request, Response
@@ -28,6 +31,8 @@ PREFIX = os.environ.get("LAB_PREFIX", "")
 MOTO = DomainDispatcherApplication(create_backend_app)
 # moto is not thread-safe.
 LOCK = threading.Lock()
+# The actions that were requested with an instance profile, such as "ec2:DescribeInstances".
+PROFILE_CALLS: set[str] = set()
 
 
 class Hardware:
@@ -108,12 +113,23 @@ def inventory() -> dict[str, Any]:
         },
         "serviceBalancers": [sorted(each.instance_ids) for each in account.CLASSIC_BALANCERS.load_balancers.values()],
         "ingressRules": {group.name: len(group.ingress_rules) for group in account.EC2.describe_security_groups()},
+        "profileCalls": sorted(PROFILE_CALLS),
     }
+
+
+def record_call(request: Request) -> None:
+    """A signature names its key and service. The body is put back for moto."""
+    signed = re.search(rf"Credential={aws_metadata.ACCESS_KEY}/\d+/[^/]+/([^/]+)/", request.headers.get("Authorization", ""))
+    if signed:
+        body = request.get_data()
+        request.environ["wsgi.input"] = io.BytesIO(body)
+        PROFILE_CALLS.add(f"{signed[1]}:{parse_qs(body.decode()).get('Action', [request.path])[0]}")
 
 
 def application(environ: dict[str, Any], start_response: Any) -> Any:
     request = Request(environ)
     with LOCK:
+        record_call(request)
         handler = MOTO
         if request.path.startswith("/latest/"):
             caller = next(each for each in account.running() if each.private_ip == request.remote_addr)

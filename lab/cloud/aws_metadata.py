@@ -8,6 +8,7 @@ from werkzeug import Request, Response
 
 from aws_account import REGION
 
+ACCESS_KEY = "ASIALABINSTANCE"
 TOKEN = "lab-metadata-token"
 TOKEN_LIFETIME = "X-aws-ec2-metadata-token-ttl-seconds"
 
@@ -31,7 +32,7 @@ def documents(instance: Any) -> dict[str, str]:
     if instance.iam_instance_profile:
         credentials = {
             "Code": "Success",
-            "AccessKeyId": "ASIALABINSTANCE",
+            "AccessKeyId": ACCESS_KEY,
             "SecretAccessKey": "lab",
             "Token": "lab",
             "Expiration": (datetime.now(UTC) + timedelta(hours=6)).isoformat(),

@@ -138,14 +138,8 @@ resource "aws_iam_role_policy" "cloud_provider" {
   name = "${var.cluster_name}-cloud-provider"
   role = aws_iam_role.node["control-plane"].id
 
-  policy = jsonencode({
-    Version = "2012-10-17"
-    Statement = [{
-      Effect   = "Allow"
-      Action   = ["ec2:*", "elasticloadbalancing:*"]
-      Resource = "*"
-    }]
-  })
+  # For the cloud controller manager and the EBS driver. machine-controller uses the key of an IAM user.
+  policy = templatefile("${path.module}/control-plane-policy.json.tftpl", { cluster_name = var.cluster_name })
 }
 
 resource "aws_iam_instance_profile" "node" {

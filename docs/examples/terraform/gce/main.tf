@@ -106,9 +106,7 @@ resource "google_compute_instance" "control_plane" {
     ssh-keys = "${var.ssh_user}:${trimspace(file(pathexpand(var.ssh_public_key_file)))}"
   }
 
-  service_account {
-    scopes = ["compute-rw", "storage-ro"]
-  }
+  # There is no service account, which every pod could use. The controllers get GOOGLE_CREDENTIALS from a Secret.
 
   # A change of these would replace all control planes at once.
   lifecycle {

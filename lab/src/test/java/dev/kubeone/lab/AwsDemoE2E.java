@@ -255,6 +255,20 @@ class AwsDemoE2E {
                 .containsExactly("default");
     }
 
+    @Test
+    @Order(10)
+    void theModulesPolicyAllowsEveryCallWithAnInstanceProfile() throws IOException {
+        var calls = aws.inventory()
+                .required("profileCalls")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+
+        assertThat(calls).contains("ec2:DescribeInstances", "elasticloadbalancing:CreateLoadBalancer");
+        // AWS requires no permission for this one.
+        assertThat(AwsPolicy.ofControlPlanes().denied(calls)).isSubsetOf("sts:GetCallerIdentity");
+    }
+
     /** The page's manifest, followed by what the lab needs. */
     private static void writeManifest(String version) {
         var blocks = Pattern.compile("(?s)```yaml\n(.*?)```")

@@ -25,8 +25,8 @@ class KubeOneLauncherIT {
         try (var site = new SimulatedSite(folder)) {
             site.startWorker("signatures");
 
-            var applied =
-                    site.kubeone("-m", "kubeone.yaml", "-v", "apply", "-y").mustSucceed();
+            var applied = site.kubeone("-m", "kubeone.yaml", "-v", "apply", "-y", "--backup", "prod.tar.gz")
+                    .mustSucceed();
 
             assertThat(applied.output()).contains(Checkout.CLIENT + " kubeconfig prod");
             for (var name : List.of("prod-kubeconfig", "prod.tar.gz")) {

@@ -38,7 +38,7 @@ abstract class ConvergeCommand extends StartRunCommand {
         if (kind().removesCluster()) {
             return dialogue.run(sealed, server);
         }
-        var wanted = files.files(root(), manifestPath(), sealed.manifest().name());
+        var wanted = files.files(root(), sealed.manifest().name());
         if (scope.preparesOnly()) {
             dialogue.expectNoCluster();
         }

@@ -100,10 +100,6 @@ abstract class StartRunCommand implements Callable<Integer> {
         return (RootCommand) spec.root().userObject();
     }
 
-    String manifestPath() {
-        return manifest.file();
-    }
-
     boolean detaches() {
         return detach;
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class KubeOneRunsTest extends KubeOneCase {
 
     @Test
-    void applyWritesTheKubeconfigHereAndTheBackupBesideTheManifest() throws IOException {
+    void applyWritesTheKubeconfigHereAndNoArchive() throws IOException {
         cluster.plans(Samples.plan(), Samples.nothingToDo());
         write("site/cluster.yaml", MANIFEST);
         write("credentials.yaml", "AWS_ACCESS_KEY_ID: dummy\n");
@@ -30,10 +30,10 @@ final class KubeOneRunsTest extends KubeOneCase {
 
         assertThat(cluster.ran).isNotEmpty();
         assertThat(folder.resolve("prod-kubeconfig")).hasContent(ScriptedCluster.SECRET);
-        for (var name : List.of("prod-kubeconfig", "site/prod.tar.gz")) {
-            assertThat(Files.getPosixFilePermissions(folder.resolve(name)))
-                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        }
+        assertThat(Files.getPosixFilePermissions(folder.resolve("prod-kubeconfig")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(folder.resolve("site")).isDirectoryNotContaining("glob:**.tar.gz");
+        assertThat(folder).isDirectoryNotContaining("glob:**.tar.gz");
         assertThat(out() + err()).doesNotContain(ScriptedCluster.SECRET);
     }
 

@@ -12,15 +12,36 @@ import java.util.stream.Stream;
 public final class UnsupportedFields implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
-        return asked(view, Gap.Effect.blocks)
-                .map(gap ->
-                        blocker("", gap.path() + " is not supported by this version: " + gap.reason(), gap.instead()))
+        var endpoint = ", so the API endpoint would be the single control plane "
+                + view.manifest().apiEndpoint().host();
+        return Stream.concat(
+                        asked(view, Gap.Effect.blocks).map(gap -> blocker(gap, "")),
+                        asked(view, Gap.Effect.warns)
+                                .filter(gap -> losesBalancer(view, gap))
+                                .map(gap -> blocker(gap, endpoint)))
                 .toList();
+    }
+
+    private Blocker blocker(Gap gap, String consequence) {
+        return blocker(
+                "", gap.path() + " is not supported by this version: " + gap.reason() + consequence, gap.instead());
+    }
+
+    /** The endpoint defaults to the first control plane. An existing cluster has to be able to run, to change it. */
+    private static boolean losesBalancer(ClusterView view, Gap gap) {
+        var manifest = view.manifest();
+        return gap.path().matches("cloudProvider\\.\\w+\\.controlPlane")
+                && view.toInitialise().isPresent()
+                && manifest.controlPlane().hosts().stream()
+                        .anyMatch(host -> host.isCalled(manifest.apiEndpoint().host()));
     }
 
     @Override
     public List<String> warnings(ClusterView view) {
-        return asked(view, Gap.Effect.warns).map(Gap::sentence).toList();
+        return asked(view, Gap.Effect.warns)
+                .filter(gap -> !losesBalancer(view, gap))
+                .map(Gap::sentence)
+                .toList();
     }
 
     private static Stream<Gap> asked(ClusterView view, Gap.Effect effect) {

@@ -30,13 +30,13 @@ import java.util.stream.Stream;
 public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig host, boolean kubeOne) {
     /** KubeOne's defaults, and the mounts for the files of its features, whose paths change. */
     private static final Pattern OF_KUBEONE = Pattern.compile(
-            "flag \\S+ ((tls-)?cipher-suites|flex-volume-plugin-dir|node-cidr-mask-size-ipv[46])"
-                    + "|env \\S+ (ETCDCTL_\\w+|SSL_CERT_FILE)|config kubelet (tlsCipherSuites|clusterDNS)"
+            "flag \\S+ (flex-volume-plugin-dir|node-cidr-mask-size-ipv[46])"
+                    + "|env \\S+ (ETCDCTL_\\w+|SSL_CERT_FILE)|config kubelet clusterDNS"
                     + "|mount \\S+ (/var/log/kubernetes|/etc/kubernetes/(audit|admission|authentication|encryption-providers))/?");
 
     /** Settings that KubeOne makes by default, and that are worth a warning although their loss does not block. */
     public boolean isKubeOnesDefault(Setting setting) {
-        return kubeOne && OF_KUBEONE.matcher(setting.entry()).matches();
+        return kubeOne && (OF_KUBEONE.matcher(setting.entry()).matches() || KubeOneCipherSuites.areIn(setting));
     }
 
     /** Returns the settings that would be lost, including KubeOne's defaults. */

@@ -17,6 +17,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LostSettingsTest {
+    /** As KubeOne writes them. Its list for the API server names two suites twice. */
+    private static final String NODE_SUITES =
+            "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,"
+                    + "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256,TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,"
+                    + "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256,TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384";
+
+    private static final String API_SERVER_SUITES = NODE_SUITES
+            + ",TLS_AES_128_GCM_SHA256,TLS_AES_256_GCM_SHA384,TLS_CHACHA20_POLY1305_SHA256,"
+            + "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA,TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA,TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305,"
+            + "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA,TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA,TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305,"
+            + "TLS_RSA_WITH_3DES_EDE_CBC_SHA,TLS_RSA_WITH_AES_128_CBC_SHA,TLS_RSA_WITH_AES_128_GCM_SHA256,"
+            + "TLS_RSA_WITH_AES_256_CBC_SHA,TLS_RSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_3DES_EDE_CBC_SHA";
+
     private static final String API_SERVER = """
             metadata: {labels: {component: kube-apiserver, tier: control-plane}}
             spec:
@@ -137,6 +150,25 @@ class LostSettingsTest {
     }
 
     @Test
+    void cipherSuitesThatAnOperatorChoseForKubeOneBlock() {
+        var pod = "spec: {containers: [{name: kube-apiserver, command: ['--tls-cipher-suites=%s']}]}";
+        cluster.add("cp-1", CheckFact.of("adoption.fromKubeOne"));
+        cluster.report(
+                "cp-1",
+                ADOPTION,
+                Map.of(
+                        "kube-apiserver",
+                        pod.formatted(NODE_SUITES),
+                        "kubelet",
+                        "tlsCipherSuites: [TLS_AES_256_GCM_SHA384]"));
+
+        assertThat(ObservedCluster.blockers(cluster.plan(RunKind.APPLY)))
+                .satisfiesExactly(
+                        blocker -> assertThat(blocker).contains("LostSettings", "--tls-cipher-suites="),
+                        blocker -> assertThat(blocker).contains("LostSettings", "tlsCipherSuites"));
+    }
+
+    @Test
     void theDefaultsOfKubeOneDoNotBlockAndItsCorruptionChecksStay() {
         var pod = "spec: {containers: [{name: %s, command: [%s], env: [%s]}]}";
         cluster.add("cp-1", CheckFact.of("adoption.fromKubeOne"));
@@ -148,7 +180,8 @@ class LostSettingsTest {
                                 pod.formatted(
                                         "kube-apiserver",
                                         "'--enable-admission-plugins=LimitRanger,ResourceQuota', --endpoint-reconciler-type=lease,"
-                                                + " --profiling=false, --request-timeout=1m, --service-node-port-range=30000-32767, --tls-cipher-suites=TLS_AES_128_GCM_SHA256",
+                                                + " --profiling=false, --request-timeout=1m, --service-node-port-range=30000-32767, '--tls-cipher-suites="
+                                                + API_SERVER_SUITES + "'",
                                         ""),
                         "kube-controller-manager",
                                 pod.formatted(
@@ -159,10 +192,11 @@ class LostSettingsTest {
                                 pod.formatted(
                                         "etcd",
                                         "--experimental-compact-hash-check-enabled=true, --experimental-corrupt-check-time=240m,"
-                                                + " --cipher-suites=TLS_AES_128_GCM_SHA256",
+                                                + " '--cipher-suites=" + NODE_SUITES + "'",
                                         "{name: ETCDCTL_ENDPOINTS, value: x}"),
                         "kubelet",
-                                "{maxPods: 110, containerLogMaxSize: 100Mi, containerLogMaxFiles: 5, clusterDNS: [169.254.20.10], tlsCipherSuites: [x]}"));
+                                "{maxPods: 110, containerLogMaxSize: 100Mi, containerLogMaxFiles: 5, clusterDNS: [169.254.20.10], tlsCipherSuites: ["
+                                        + NODE_SUITES + "]}"));
 
         var plan = cluster.plan(RunKind.APPLY);
 

@@ -56,10 +56,10 @@ public record EgressPolicies(List<JsonNode> all) {
                         .allMatch(label -> label.asText().equals("kube-dns"));
     }
 
-    private static boolean coversPods(JsonNode policy, JsonNode other) {
-        var pods = policy.at("/spec/podSelector");
-        return namespace(policy).equals(namespace(other))
-                && (pods.valueStream().allMatch(JsonNode::isEmpty) || pods.equals(other.at("/spec/podSelector")));
+    private static boolean coversPods(JsonNode wide, JsonNode narrow) {
+        var pods = wide.at("/spec/podSelector");
+        return namespace(wide).equals(namespace(narrow))
+                && (pods.valueStream().allMatch(JsonNode::isEmpty) || pods.equals(narrow.at("/spec/podSelector")));
     }
 
     /** A named port matches only pods. */

@@ -185,8 +185,15 @@ class BackupCommandsIT {
                     .doesNotContain("tr1al", lost.toString());
 
             // Simulated hosts have no etcd data. The recovery chain continues from here.
-            assertThat(laptop.shell(client + "restore --dry-run --file prod.tar.age" + key).mustExit(2).output())
-                    .contains("Extracted addons", "Extracted charts/shop", "Extracted values.yaml", "Importing", "is not simulated");
+            assertThat(laptop.shell(client + "restore --dry-run --file prod.tar.age" + key)
+                            .mustExit(2)
+                            .output())
+                    .contains(
+                            "Extracted addons",
+                            "Extracted charts/shop",
+                            "Extracted values.yaml",
+                            "Importing",
+                            "is not simulated");
             assertThat(wantedDigest(laptop)).isEqualTo(digest);
         }
     }

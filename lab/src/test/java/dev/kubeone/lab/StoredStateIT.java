@@ -22,15 +22,14 @@ class StoredStateIT {
 
     @ParameterizedTest
     @CsvSource({
-        "6803070, false, 10",
-        "2f2b66ef, true, 10",
-        "c6061f34, true, 10",
-        "411cd5c2, true, 10",
-        "9264df33, true, 10",
-        "75c26e06, true, 0"
+        "6803070, false",
+        "2f2b66ef, true",
+        "c6061f34, true",
+        "411cd5c2, true",
+        "9264df33, true",
+        "75c26e06, true"
     })
-    void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed, int exitCode)
-            throws IOException {
+    void theOpenRunContinuesAndEverythingElseIsReadable(String release, boolean signed) throws IOException {
         var archive = Checkout.ROOT.resolve("lab/src/test/resources/stored-state/" + release + ".tar.gz");
         Program.run(Map.of(), "tar", "-C", directory.toString(), "-xzf", archive.toString())
                 .mustSucceed();
@@ -54,8 +53,8 @@ class StoredStateIT {
             if (!signed) {
                 local.client("sign", "-y").mustSucceed();
             }
-            continueUpgrade(local, exitCode);
-            fireSchedule(local, exitCode == 0 ? "NOTHING_TO_DO" : "DRIFT_FOUND");
+            continueUpgrade(local);
+            fireSchedule(local);
 
             local.client("apply", "-y").mustSucceed();
             local.client("drift", "prod").mustSucceed();
@@ -63,7 +62,7 @@ class StoredStateIT {
         }
     }
 
-    private static void continueUpgrade(LocalClient local, int exitCode) throws IOException {
+    private static void continueUpgrade(LocalClient local) throws IOException {
         local.client("retry", "prod").mustSucceed();
         var watched = local.client("watch", "prod");
 
@@ -71,11 +70,11 @@ class StoredStateIT {
         assertThat(steps.findValuesAsText("name")).contains("KubeadmUpgradeApply");
         assertThat(steps.findValuesAsText("state")).as(watched.output()).containsOnly("DONE");
         // A stored plan can lack what this release adds to hosts, which the final observation reports.
-        assertThat(watched.code()).as(watched.output()).isEqualTo(exitCode);
-        assertThat(watched.output()).contains(exitCode == 0 ? "done" : "the cluster still differs from the manifest");
+        assertThat(watched.code()).as(watched.output()).isEqualTo(10);
+        assertThat(watched.output()).contains("the cluster still differs from the manifest");
     }
 
-    private static void fireSchedule(LocalClient local, String expected) {
+    private static void fireSchedule(LocalClient local) {
         local.client("schedule", "trigger", "prod").mustSucceed();
         var outcome = SimulatedSite.patiently("the schedule's run to finish")
                 .until(
@@ -83,7 +82,7 @@ class StoredStateIT {
                                 .at("/lastFiring/outcome")
                                 .asText(),
                         text -> !text.isEmpty() && !text.equals("RUNNING"));
-        assertThat(outcome).isEqualTo(expected);
+        assertThat(outcome).isEqualTo("DRIFT_FOUND");
     }
 
     @Test

@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Tests KubeOne's command lines that start a run. */
@@ -81,7 +83,7 @@ final class KubeOneRunsTest extends KubeOneCase {
         assertThat(err()).contains("prod-kubeconfig is not written with --no-init");
 
         scope(Dialect.CLIENT, " --upgrade-machine-deployments");
-        assertThat(options().own()).isEmpty();
+        assertThat(flags()).isEmpty();
         assertThat(scope(Dialect.CLIENT, " --upgrade-machine-deployments=false"))
                 .isEqualTo(new RunScope(true, false, false, false, false));
     }
@@ -143,7 +145,7 @@ final class KubeOneRunsTest extends KubeOneCase {
 
         assertThat(err()).contains("This plan destroys the cluster.", "Only 'yes' is accepted");
         assertThat(cluster.ran).containsExactly("ResetHost");
-        assertThat(options().own()).containsOnlyKeys("removeVolumes", "removeLbServices");
+        assertThat(flags()).containsOnlyKeys("removeVolumes", "removeLbServices");
     }
 
     @Test
@@ -153,12 +155,12 @@ final class KubeOneRunsTest extends KubeOneCase {
         assertThat(kubeone("reset kubeone.yaml -y --destroy-workers=false --remove-volumes=false"
                         + " --remove-lb-services=false --remove-binaries"))
                 .isZero();
-        assertThat(options().own()).containsOnlyKeys("keepMachines", "removeBinaries");
+        assertThat(flags()).containsOnlyKeys("keepMachines", "removeBinaries");
         assertThat(client("reset -m kubeone.yaml -y --destroy-workers")).isZero();
-        assertThat(options().own()).isEmpty();
+        assertThat(flags()).isEmpty();
         assertThat(client("start-reset -y --destroy-workers=false --remove-volumes"))
                 .isZero();
-        assertThat(options().own()).containsOnlyKeys("keepMachines", "removeVolumes");
+        assertThat(flags()).containsOnlyKeys("keepMachines", "removeVolumes");
     }
 
     @Test
@@ -185,6 +187,13 @@ final class KubeOneRunsTest extends KubeOneCase {
     private RunScope scope(Dialect dialect, String flags) {
         assertThat(run(dialect, "apply -y" + flags)).isZero();
         return options().as(RunScope.class);
+    }
+
+    /** Every run also offers a backup key. */
+    private Map<String, Object> flags() {
+        var own = new TreeMap<>(options().own());
+        assertThat(own.remove("offeredRecipients")).isNotNull();
+        return own;
     }
 
     private RunOptions options() {

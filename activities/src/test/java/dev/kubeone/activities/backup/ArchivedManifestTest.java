@@ -2,17 +2,22 @@ package dev.kubeone.activities.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.activities.secrets.KeyedValues;
 import dev.kubeone.manifests.reading.ManifestReader;
-import dev.kubeone.manifests.writing.ManifestWriter;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.UserContent;
 import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.WorkerKey;
+import dev.kubeone.steps.backup.BackupSource;
+import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.secrets.WorkerSources;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SealedManifestTest {
+class ArchivedManifestTest {
 
     @Test
     void theOpenedTextHasWhatTheUserWrote(@TempDir Path keys) {
@@ -36,8 +41,9 @@ class SealedManifestTest {
                         FileBundle.EMPTY)
                 .sealed(plain -> ClusterSecrets.seal(key.publicKeyset(), "demo", plain));
 
-        var opened = ManifestReader.of(SealedManifest.opened(ManifestWriter.yaml(sent.manifest()), key))
-                .read();
+        var secrets = Secrets.of(new KeyedValues(key), WorkerSources.of(Map.of(), List.of()));
+        var source = BackupSource.of(secrets.opened(sent.manifest(), sent.files()), secrets);
+        var opened = ManifestReader.of(source.manifest().apply("1.34.4")).read();
 
         assertThat(opened.sealed(secret -> secret)).isEqualTo(written.sealed(secret -> secret));
     }

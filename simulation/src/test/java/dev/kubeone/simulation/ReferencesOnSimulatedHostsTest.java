@@ -18,7 +18,7 @@ import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.StepInputBuilder;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.DriftKind;

@@ -10,7 +10,7 @@ import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.Sealer;

@@ -12,7 +12,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.sealing.age.AgeKey;
 import dev.kubeone.steps.backup.BackupRecipients;

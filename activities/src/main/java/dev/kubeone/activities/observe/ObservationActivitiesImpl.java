@@ -25,7 +25,7 @@ import dev.kubeone.model.messages.MachinesRequest;
 import dev.kubeone.model.messages.ManifestRecord;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind.Facts;
@@ -121,7 +121,8 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
 
     @Override
     public ApiFacts observeApi(ApiRequest request) {
-        return observeOpened(request.with(opened(request.manifest(), request.files())));
+        var content = opened(request.manifest(), request.files());
+ return observeOpened(request.with(content.manifest(), content.files()));
     }
 
     private UserContent opened(KubeOneCluster manifest, @Nullable FileBundle files) {

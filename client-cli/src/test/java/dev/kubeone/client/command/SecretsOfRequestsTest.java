@@ -7,7 +7,7 @@ import dev.kubeone.client.run.Kubeconfigs;
 import dev.kubeone.manifests.credentials.CredentialCatalog;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.testing.Unpacked;
 import dev.kubeone.workflows.contract.Names;

@@ -9,7 +9,7 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.SealingException;

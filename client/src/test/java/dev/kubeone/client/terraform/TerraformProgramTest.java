@@ -141,7 +141,7 @@ final class TerraformProgramTest {
     private void copy(Path example) throws IOException {
         try (Stream<Path> files = Files.list(example)) {
             for (Path file :
-                    files.filter(path -> path.toString().endsWith(".tf")).toList()) {
+                    files.filter(path -> path.toString().matches(".*\\.tf(tpl)?")).toList()) {
                 Files.copy(file, folder.resolve(file.getFileName()));
             }
         }

@@ -65,12 +65,12 @@ public record ApiRequest(
                 };
     }
 
-    public ApiRequest with(UserContent content) {
+    public ApiRequest with(KubeOneCluster other, FileBundle otherFiles) {
         return new ApiRequest(
-                content.manifest(),
+                other,
                 hosts,
                 kind,
-                content.files(),
+                otherFiles,
                 allDifferences,
                 withoutProbePods,
                 formerControlPlanes);

@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
  * @param sha256 hex digest of the file names and contents in the addons directory, or "" for an empty bundle. Older
  *     clients used the digest of the archive
  * @param archive the addons directory as a base64 gzipped tar, with sorted entries and no timestamps or owners;
- *     {@linkplain UserContent sealed} in a request
+ *     sealed in a request
  * @param named files that the manifest references individually; absent from older histories
  * @param credentials provider credentials by consumer, each sealed for the worker; absent from older histories
  */
@@ -55,7 +55,7 @@ public record FileBundle(String sha256, String archive, NamedFiles named, Map<St
     }
 
     /** Returns a copy in which the archive and each file are sealed, or opened. */
-    FileBundle withPacked(UnaryOperator<String> change) {
+    public FileBundle withPacked(UnaryOperator<String> change) {
         return new FileBundle(
                 sha256, archive.isEmpty() ? "" : change.apply(archive), named.withPacked(change), credentials);
     }

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * and the content is passed to the step separately.
  *
  * @param fields the hex SHA-256 of each file, keyed by the manifest field that references it
- * @param contents the gzipped, base64-encoded content, keyed by its SHA-256; {@linkplain UserContent sealed} in a request
+ * @param contents the gzipped, base64-encoded content, keyed by its SHA-256; sealed in a request
  */
 public record NamedFiles(Map<String, String> fields, Map<String, String> contents) {
     public static final NamedFiles NONE = new NamedFiles(Collections.emptyMap(), Collections.emptyMap());
@@ -46,14 +46,14 @@ public record NamedFiles(Map<String, String> fields, Map<String, String> content
     }
 
     /** Returns a copy that also has these texts of the manifest itself, which no field references. */
-    NamedFiles and(Collection<String> texts) {
+    public NamedFiles and(Collection<String> texts) {
         var all = new TreeMap<>(contents);
         texts.forEach(text -> all.computeIfAbsent(digest(text), any -> PackedText.pack(text)));
         return new NamedFiles(fields, all);
     }
 
     /** Returns a copy in which each packed content is sealed, or opened. */
-    NamedFiles withPacked(UnaryOperator<String> change) {
+    public NamedFiles withPacked(UnaryOperator<String> change) {
         var changed = new TreeMap<>(contents);
         changed.replaceAll((digest, packed) -> change.apply(packed));
         return new NamedFiles(fields, changed);

@@ -12,7 +12,7 @@ import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.manifests.writing.ManifestWriter;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.secret.FreeValue;
 import dev.kubeone.model.secret.SecretRef;
 import dev.kubeone.model.secret.SudoPasswords;

@@ -4,7 +4,7 @@ import dev.kubeone.model.backup.Retention;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.StepResult;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;

@@ -6,7 +6,7 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.messages.NamedFiles;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.secret.FreeValue.Place;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.secrets.SecretsInValues;

@@ -10,7 +10,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.ContainerdRegistry;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.secret.FreeValue.Place;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.StepInput;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.secret.FreeValue;
 import dev.kubeone.model.secret.SecretRef;
 import java.util.List;

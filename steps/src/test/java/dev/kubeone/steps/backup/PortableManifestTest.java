@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.manifests.loading.ManifestSource;
-import dev.kubeone.model.messages.UserContent;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.secret.SecretRef;
 import dev.kubeone.model.secret.SudoPasswords;
 import dev.kubeone.steps.secrets.Secrets;

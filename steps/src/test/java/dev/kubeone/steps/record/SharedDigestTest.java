@@ -1,5 +1,6 @@
 package dev.kubeone.steps.record;
 
+import dev.kubeone.steps.secrets.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.reading.ManifestReader;
@@ -51,7 +52,7 @@ class SharedDigestTest {
         var manifest = ManifestReader.of(MANIFEST + features).read().manifest();
 
         assertThat(SharedDigest.of(manifest, FileBundle.EMPTY) + " "
-                        + ManifestDigest.of(manifest, FileBundle.EMPTY, null))
+                        + ManifestDigest.of(manifest, FileBundle.EMPTY, Secrets.WITHOUT_KEY))
                 .isEqualTo("1693325f30cc8638 5d65c938ed11995f");
     }
 

@@ -188,8 +188,8 @@ class ScriptTest {
         var seen = new HashSet<String>(); // most scripts are the same for several families
         for (var step : names().toList()) {
             for (var family : families()) {
-                // The steps of bundles read the variables of a shared file.
-                var script = step.matches("Push.*|PruneBundle")
+                // These steps read the variables of a shared file.
+                var script = step.matches("Push.*|PruneBundle|ConfigureUpkeep")
                         ? ((ScriptStep) Operations.step(step)).script(family.name())
                         : Script.of(Operations.step(step).getClass(), family.name());
                 // The parts of ResetHost share variables, so it is checked as a whole below.

@@ -1,5 +1,7 @@
-package dev.kubeone.model.messages;
+package dev.kubeone.model.content;
 
+import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.messages.NamedFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;

@@ -139,6 +139,24 @@ class BackupCommandsIT {
     }
 
     @Test
+    void aResetIsPossibleIfItsBackupCannotBeStored(@TempDir Path directory) throws IOException {
+        try (var broken = new SimulatedSite(directory)) {
+            broken.startWorker("signatures");
+            broken.client("apply", "-y").mustSucceed();
+            var store = directory.resolve("worker/kubeone/snapshots/_backups/prod");
+            Files.move(store, directory.resolve("away"));
+            Files.createFile(store);
+
+            assertFails(broken.client("start-reset", "-y"), 23, "kubeone-client skip prod");
+            broken.client("skip", CLUSTER).mustSucceed();
+            broken.client("watch", CLUSTER).mustSucceed();
+
+            assertThat(broken.client("start-reset", "-y").mustSucceed().output())
+                    .contains("othing to do");
+        }
+    }
+
+    @Test
     void thePrintedManifestIsTheSameOnAnEmptyMachine(@TempDir Path lost, @TempDir Path empty) {
         var environment = new HashMap<>(LocalClient.SIMULATED);
         environment.put("SUDO_PASSWORD", "tr1al pa$$");

@@ -61,7 +61,7 @@ class BackupE2E {
     @Test
     @Order(1)
     void aBackupIsVerifiedAndOpensWithAgeAndTar() throws IOException {
-        assertThat(run("backup", "create", "--verify")).contains("Generated the backup key", "as the cluster does");
+        assertThat(run("backup", "create", "--verify")).contains("as the cluster does");
         assertThat(onHost("ls /var/lib/kubeone/scratch-etcd /var/lib/kubeone/snapshots; ctr -n k8s.io c ls -q"))
                 .doesNotContain("kubeone-verify", "backup-");
         assertThat(run("status")).containsPattern("the last verified one is .* old");
@@ -190,6 +190,7 @@ class BackupE2E {
         var listed = new ObjectMapper().readTree(run("backup", "list", "-o", "json"));
         return StreamSupport.stream(listed.at("/backups").spliterator(), false)
                 .filter(backup -> backup.at("/scheduled").asBoolean() == scheduled)
+                .filter(backup -> !backup.at("/automatic").asBoolean())
                 .toList();
     }
 

@@ -158,7 +158,9 @@ class TeamIT {
                 .doesNotContain("token");
         assertThat(ana.fire("backup schedule", "two").path("lastMessage").asText())
                 .contains("belongs to cluster three");
-        assertThat(ana.json("backup list two").path("backups")).isEmpty();
+        assertThat(ana.json("backup list two").path("backups"))
+                .as("only that of its install")
+                .hasSize(1);
 
         ben.run(0, "start-reset -y");
         ben.checkOut("two", 5).run(0, "apply -y");

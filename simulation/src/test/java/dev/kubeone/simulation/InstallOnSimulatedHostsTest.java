@@ -72,7 +72,8 @@ class InstallOnSimulatedHostsTest {
                         "PrepareOs",
                         "PullImages",
                         "RecordFiles",
-                        "SetNodeMetadata");
+                        "SetNodeMetadata",
+                        "TakeBackup");
 
         plan.steps().forEach(this::run);
 

@@ -207,9 +207,11 @@ class SafetyStepsTest {
 
     @Test
     void theSnapshotStepOfAStoredPlanTakesAFullBackupAndOldOnesGoAfterThat() {
-        for (var run : List.of("run-1", "run-2", "run-3", "run-3")) {
+        for (var run : List.of("run-1", "run-2", "run-3")) {
             assertThat(snapshot(run).warnings()).singleElement().asString().contains("the cluster has no backup key");
         }
+
+        assertThat(snapshot("run-3").changed()).as("the same run").isFalse();
 
         assertThat(store().list("demo"))
                 .allMatch(Backup::full)

@@ -66,7 +66,7 @@ final class StepHarness {
             "DrainNode", "FindVersion", "PrefetchUpgrade", "PullImages", "RecordFiles", "TakeBackup", "UncordonNode");
 
     /** These report their result as a change every time. */
-    private static final Set<String> REPEATS_HARMLESSLY = Set.of("ReplaceMachines", "TakeBackup", "UploadSnapshot");
+    private static final Set<String> REPEATS_HARMLESSLY = Set.of("ReplaceMachines", "UploadSnapshot");
 
     private final SkippedTime time = new SkippedTime();
     private final Set<String> proven = new TreeSet<>();

@@ -2,10 +2,10 @@ package dev.kubeone.worker;
 
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
-import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.network.Cidr;
 import dev.kubeone.model.network.IpAddress;
 import dev.kubeone.model.secret.AllowedReferences;

@@ -87,6 +87,10 @@ class CarriedOutTest {
     private static void collect(Class<?> type, Shape<?> shape, String path, Map<String, JavaMethod> accessors) {
         RecordComponent[] components = type.getRecordComponents();
         for (int i = 0; i < components.length; i++) {
+            // This last component is not a field: it records whether the manifest has one.
+            if (components[i].getName().equals("explicit")) {
+                continue;
+            }
             Field<?> field = shape.fields().get(i);
             String here = (path.isEmpty() ? "" : path + ".") + field.name() + suffix(field.type());
             Shape<?> below = Shape.in(field.type());

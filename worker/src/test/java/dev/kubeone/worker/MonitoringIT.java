@@ -1,15 +1,19 @@
 package dev.kubeone.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.model.backup.BackupRequest;
 import dev.kubeone.model.backup.ScheduledBackup;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.run.RunState;
+import dev.kubeone.sealing.age.AgeKey;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.testing.DevServer;
 import dev.kubeone.testing.Tier;
+import dev.kubeone.workflows.contract.BackupWorkflow;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
 import io.temporal.client.WorkflowOptions;
@@ -80,8 +84,18 @@ class MonitoringIT {
                 .setTaskQueue(Names.SIMULATED_TASK_QUEUE)
                 .setWorkflowExecutionTimeout(Duration.ofMinutes(2))
                 .build();
+        var request = new ScheduledBackup(manifest, 1, 0, true);
+        assertThatThrownBy(() -> site.client()
+                        .newWorkflowStub(ScheduledBackupWorkflow.class, options)
+                        .fire(request))
+                .hasStackTraceContaining("the cluster has no backup key");
+
+        var keys = List.of(AgeKey.generate().recipient());
+        site.client()
+                .newWorkflowStub(BackupWorkflow.class, options)
+                .handle(BackupRequest.of(BackupRequest.Action.SET_RECIPIENTS, manifest, "", keys));
         var firing = site.client().newWorkflowStub(ScheduledBackupWorkflow.class, options);
-        assertThat(firing.fire(new ScheduledBackup(manifest, 1, 0, true))).contains("verified");
+        assertThat(firing.fire(request)).contains("verified");
     }
 
     private static void awaitFreeCluster(Site site) {

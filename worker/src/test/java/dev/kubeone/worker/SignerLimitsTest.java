@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.backup.BackupRequest;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.imports.ImportRequest;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
-import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.Sealer;

@@ -4,6 +4,7 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.record.KnownClusters;
 import dev.kubeone.activities.record.RecordInspection;
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClosedPorts;
 import dev.kubeone.model.facts.FormerHosts;
@@ -25,7 +26,6 @@ import dev.kubeone.model.messages.MachinesRequest;
 import dev.kubeone.model.messages.ManifestRecord;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
-import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind.Facts;
@@ -122,7 +122,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
     @Override
     public ApiFacts observeApi(ApiRequest request) {
         var content = opened(request.manifest(), request.files());
- return observeOpened(request.with(content.manifest(), content.files()));
+        return observeOpened(request.with(content.manifest(), content.files()));
     }
 
     private UserContent opened(KubeOneCluster manifest, @Nullable FileBundle files) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.activities.secrets.KeyedValues;
 import dev.kubeone.manifests.reading.ManifestReader;
-import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.content.UserContent;
+import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.steps.backup.BackupSource;

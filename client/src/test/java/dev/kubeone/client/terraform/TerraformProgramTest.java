@@ -140,8 +140,8 @@ final class TerraformProgramTest {
 
     private void copy(Path example) throws IOException {
         try (Stream<Path> files = Files.list(example)) {
-            for (Path file :
-                    files.filter(path -> path.toString().matches(".*\\.tf(tpl)?")).toList()) {
+            for (Path file : files.filter(path -> path.toString().matches(".*\\.tf(tpl)?"))
+                    .toList()) {
                 Files.copy(file, folder.resolve(file.getFileName()));
             }
         }

@@ -1,8 +1,8 @@
 package dev.kubeone.manifests.loading;
 
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.secret.SudoPasswords;
 import java.util.List;
 import java.util.Map;

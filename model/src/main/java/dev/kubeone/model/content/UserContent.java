@@ -1,7 +1,5 @@
 package dev.kubeone.model.content;
 
-import dev.kubeone.model.messages.FileBundle;
-import dev.kubeone.model.messages.NamedFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -12,6 +10,8 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HelmRelease.HelmValues;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.FileBundle;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.secret.SecretRef;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -66,13 +66,6 @@ public record ApiRequest(
     }
 
     public ApiRequest with(KubeOneCluster other, FileBundle otherFiles) {
-        return new ApiRequest(
-                other,
-                hosts,
-                kind,
-                otherFiles,
-                allDifferences,
-                withoutProbePods,
-                formerControlPlanes);
+        return new ApiRequest(other, hosts, kind, otherFiles, allDifferences, withoutProbePods, formerControlPlanes);
     }
 }

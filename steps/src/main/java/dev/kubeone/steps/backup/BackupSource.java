@@ -1,9 +1,9 @@
 package dev.kubeone.steps.backup;
 
 import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.content.UserContent;
 import dev.kubeone.steps.secrets.Secrets;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,17 @@
 package dev.kubeone.steps.backup;
 
 import dev.kubeone.model.backup.Retention;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.StepResult;
-import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -85,6 +86,7 @@ public final class TakeBackup implements ClusterStep<TakeBackup.Inputs> {
         var source = inputs.project().isPresent()
                 ? BackupSource.of(content(Objects.requireNonNull(input.source())), context.secrets())
                 : BackupSource.of(inputs.manifest().orElse(""), input.controlPlanes());
+        var started = Instant.now().toEpochMilli();
         var backup = new BackupTaker(context::session, store, context.progress()::line)
                 .take(order, source, input.controlPlanes());
         var expired = inputs.keep()
@@ -92,7 +94,7 @@ public final class TakeBackup implements ClusterStep<TakeBackup.Inputs> {
                 .orElse(List.of());
         expired.forEach(store::delete);
         return new StepResult(
-                true,
+                backup.takenAtMs() >= started,
                 backup.name() + ": " + backup.keys() + " keys at revision " + backup.revision() + "; "
                         + store.place(backup) + (expired.isEmpty() ? "" : "; old backups deleted: " + expired.size()),
                 0,

@@ -1,7 +1,6 @@
 package dev.kubeone.steps.observe;
 
 import dev.kubeone.catalog.objects.KubeObject;
-import dev.kubeone.hosts.Redactor;
 import dev.kubeone.model.components.DnsCache;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.failure.FailureKind;
@@ -29,20 +28,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Compares addon, component and credential objects with the objects in the cluster. */
 public final class AddonDrift {
     /** Limits the size of the facts, which are stored in histories. */
     private static final int MOST = 20;
-
-    /** A value, and the field manager that set it. */
-    private static final Pattern VALUE = Pattern.compile("(?s)(.*?)((?:, set by \\S+)?)");
-
-    /** What is too short to be a secret, such as a number of replicas. */
-    private static final Pattern SHOWN =
-            Pattern.compile(".{0,3}|true|false|" + Difference.ABSENT + "|" + Difference.PRESENT);
 
     private AddonDrift() {}
 
@@ -111,7 +102,7 @@ public final class AddonDrift {
         drift.replaceAll((name, differences) -> {
             var own = wanted.stream().anyMatch(set -> set.own() && set.name().equals(name));
             return differences.stream()
-                    .map(each -> own ? withoutValues(each, ofUser) : redacted(each, redactor))
+                    .map(each -> own ? HiddenValues.withoutValues(each, ofUser) : HiddenValues.redacted(each, redactor))
                     .toList();
         });
         return facts.withObjectDrift(drift).toBuilder()
@@ -122,22 +113,6 @@ public final class AddonDrift {
                         .map(each -> each.withReason(ofUser.redact(each.reason())))
                         .toList())
                 .build();
-    }
-
-    private static Difference redacted(Difference each, Redactor redactor) {
-        return Difference.of(each.path(), redactor.redact(each.is()), redactor.redact(each.should()));
-    }
-
-    /** The live value may be an earlier version of the user's secret, which no redactor knows. */
-    private static Difference withoutValues(Difference each, Redactor redactor) {
-        return each.path().isEmpty()
-                ? redacted(each, redactor)
-                : Difference.of(each.path(), withoutValue(each.is()), withoutValue(each.should()));
-    }
-
-    private static String withoutValue(String text) {
-        var parts = VALUE.matcher(text);
-        return parts.matches() && !SHOWN.matcher(parts.group(1)).matches() ? "[not shown]" + parts.group(2) : text;
     }
 
     /** A user-managed pod network may replace kube-proxy, in which case a missing kube-proxy is not drift. */

@@ -1,13 +1,13 @@
 package dev.kubeone.steps.secrets;
 
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.StepInput;
-import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.secret.FreeValue;
 import dev.kubeone.model.secret.SecretRef;
 import java.util.List;

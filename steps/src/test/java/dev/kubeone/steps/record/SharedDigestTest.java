@@ -1,12 +1,12 @@
 package dev.kubeone.steps.record;
 
-import dev.kubeone.steps.secrets.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.steps.plan.ManifestDigest;
+import dev.kubeone.steps.secrets.Secrets;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -75,7 +75,7 @@ class RehearsedRunIT {
         assertThat(rehearsal.stages())
                 .extracting(RehearsedStage::title)
                 .containsExactly(
-                        "Fetch 1.34.4 on all hosts, take an etcd snapshot",
+                        "Fetch 1.34.4 on all hosts, back up the cluster",
                         "Upgrade control plane cp-1",
                         "Upgrade control plane cp-2",
                         "Upgrade control plane cp-3",

@@ -289,7 +289,7 @@ class FleetIT {
                     "10.0." + n + ".1",
                     "1.35.4",
                     "files: [{path: /etc/a, content: %s}, {path: /etc/b, content: %<s}]\n"
-                            .formatted("x".repeat(49_000)));
+                            .formatted("x".repeat(37_000)));
         }
         assertEnds(fleet.client("fleet", "apply", "-y"), invalid, "but the limit is 3 MB", "several waves");
     }

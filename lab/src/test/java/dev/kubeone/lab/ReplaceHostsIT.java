@@ -150,8 +150,8 @@ class ReplaceHostsIT {
     @Test
     @Order(6)
     void afterAResetAnInstallOnOtherHostsNamesTheNewestBackup() throws IOException {
-        var newest = site.json("backup", "list").at("/backups/0/name").asText();
         site.client("start-reset", "-y").mustSucceed();
+        var newest = site.json("backup", "list").at("/backups/0/name").asText();
         useHosts(3);
 
         assertEnds(site.client("plan"), 0, "kubeadm init", "kubeone-client restore " + newest);

@@ -4,6 +4,7 @@ import static dev.kubeone.lab.SimulatedSite.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.backup.ScheduledBackup;
+import dev.kubeone.steps.render.Yaml;
 import dev.kubeone.testing.NeedsLab;
 import dev.kubeone.testing.Tier;
 import dev.kubeone.workflows.schedules.BackupScheduleStore;
@@ -182,7 +183,7 @@ class BackupCommandsIT {
                     echo 'color: red' >values.yaml
                     """).mustSucceed();
             laptop.client("apply", "-y").mustSucceed();
-            digest = wantedDigest(laptop);
+            digest = wantedDigest(laptop, 0);
             laptop.client("backup", "create", "prod").mustSucceed();
             laptop.client(
                             "backup",
@@ -212,13 +213,14 @@ class BackupCommandsIT {
                             "Extracted values.yaml",
                             "Importing",
                             "is not simulated");
-            assertThat(wantedDigest(laptop)).isEqualTo(digest);
+            // An install is refused, because the cluster has a backup.
+            assertThat(wantedDigest(laptop, 21)).isEqualTo(digest);
         }
     }
 
-    private static String wantedDigest(LocalClient laptop) {
-        return laptop.shell("$KUBEONE_HOME/bin/kubeone-client plan -o json 2>/dev/null")
-                .json()
+    private static String wantedDigest(LocalClient laptop, int exitCode) {
+        var plan = laptop.shell("$KUBEONE_HOME/bin/kubeone-client plan -o json 2>/dev/null");
+        return Yaml.read(plan.mustExit(exitCode).output())
                 .findValue("record")
                 .required("digest")
                 .asText();

@@ -140,6 +140,26 @@ class BackupCommandsIT {
     }
 
     @Test
+    void theOperatorsKeyOpensScheduledBackupsAfterARotationOfTheWorkerKey(@TempDir Path directory) throws IOException {
+        try (var rotated = new SimulatedSite(directory)) {
+            rotated.startWorker("signatures");
+            rotated.client("apply", "-y").mustSucceed();
+            rotated.client("backup", "create").mustSucceed();
+            var key = directory.resolve("worker/kubeone/worker-key.json");
+            var former = Files.move(key, key.resolveSibling("worker-key.former.json"));
+            rotated.startWorker("signatures");
+            rotated.client("apply", "-y").mustSucceed();
+            rotated.client("backup", "schedule", "create", "--every", "300d").mustSucceed();
+            Files.delete(former);
+            rotated.startWorker("signatures");
+
+            assertThat(rotated.fireBackup().at("/lastOutcome").asText()).isEqualTo("DONE");
+            rotated.client("backup", "download", "latest", "prod.tar.age").mustSucceed();
+            rotated.client("backup", "inspect", "prod.tar.age").mustSucceed();
+        }
+    }
+
+    @Test
     void aResetIsPossibleIfItsBackupCannotBeStored(@TempDir Path directory) throws IOException {
         try (var broken = new SimulatedSite(directory)) {
             broken.startWorker("signatures");

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -64,6 +65,37 @@ class LocalSecretsIT {
             for (var file : kept) {
                 assertClean(file.toString(), Files.readString(file, ISO_8859_1));
             }
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(
+            named = "user.name",
+            matches = "root",
+            disabledReason = "only root can become another user")
+    void anotherUserGetsNeitherASecretNorAStep(@TempDir Path home) throws IOException {
+        try (var local = new LocalClient(directory)) {
+            plant("first");
+            local.client("apply", "-y").mustSucceed();
+            var server = local.json("local", "status").required("server");
+            local.shell("chmod 755 . && cp -rL $KUBEONE_HOME/. %1$s && chown -R nobody %1$s".formatted(home))
+                    .mustSucceed();
+            var other =
+                    "setpriv --reuid nobody --regid nogroup --clear-groups env -u XDG_STATE_HOME -u XDG_CONFIG_HOME HOME=%s TEMPORAL_ADDRESS=%s "
+                            .formatted(home, server.required("address").asText());
+
+            assertThat(local.shell(other + "find kubeone.yaml kubeone -type f -readable 2>/dev/null")
+                            .output()
+                            .lines())
+                    .containsExactly("kubeone.yaml");
+            var client = other + home.resolve("bin/kubeone-client");
+            assertThat(local.shell(client + " kubeconfig -m kubeone.yaml")
+                            .mustExit(15)
+                            .output())
+                    .contains("is not allowed");
+            assertThat(local.shell(client + " start-reset -y").mustExit(15).output())
+                    .contains("is not allowed");
+            local.client("drift", "prod").mustSucceed();
         }
     }
 

@@ -15,12 +15,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Continues with a cluster, its schedules and a backup of the previous release. The cluster has kubelet settings, and its API servers need a file of the user. */
+/** Continues with a cluster, its schedules, a backup and an unencrypted snapshot of the previous release. The cluster has kubelet settings, and its API servers need a file of the user. */
 @OnLabHosts.HighlyAvailable
 @Isolated("it measures availability")
 @Tag(Tier.RELEASE)
 class MigrationE2E {
     private static final String PREVIOUS_RELEASE = "75c26e06";
+
     private static final String KUBERNETES = "1.33.4";
     private static final String NEXT_KUBERNETES = "1.34.3";
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
@@ -40,12 +41,14 @@ class MigrationE2E {
             var cluster = install(lab);
             var data = new RestoredCluster(lab, cluster.manifest());
             data.writeData();
+            // The worker stores an imported snapshot in the same way as that of an upgrade.
+            var file = lab.folder().resolve("etcd.db").toString();
+            data.client("etcd", "snapshot", file).mustSucceed();
+            data.client("restore", "--dry-run", "--file", file).mustSucceed();
+            var snapshot = latest(data);
             data.client("backup", "create").mustSucceed();
-            var backup = Yaml.read(data.client("backup", "list", "-o", "json")
-                            .mustSucceed()
-                            .output())
-                    .findValue("name")
-                    .asText();
+            var backup = latest(data);
+            assertThat(snapshot).startsWith("imported-").isNotEqualTo(backup);
 
             data.client("schedule", "create", "--every", "300d", "--fix", "labels,addons")
                     .mustSucceed();
@@ -59,14 +62,24 @@ class MigrationE2E {
             assertThat(cluster.repair("upgraded")).contains("upgrade to Kubernetes " + NEXT_KUBERNETES);
             assertKubelets(cluster);
 
-            data.diverge();
-            data.client("restore", "-y", backup).mustSucceed();
-            data.assertRestored();
-            assertThat(cluster.kubectl("version")).contains("Server Version: v" + NEXT_KUBERNETES);
-            assertKubelets(cluster);
+            for (var name : List.of(snapshot, backup)) {
+                data.diverge();
+                data.client("restore", "-y", name).mustSucceed();
+                data.assertRestored();
+                assertThat(cluster.kubectl("version")).contains("Server Version: v" + NEXT_KUBERNETES);
+                assertKubelets(cluster);
+            }
 
             recover(lab, cluster);
         }
+    }
+
+    private static String latest(RestoredCluster data) {
+        return Yaml.read(data.client("backup", "list", "-o", "json")
+                        .mustSucceed()
+                        .output())
+                .findValue("name")
+                .asText();
     }
 
     private static ChangingCluster install(LabCluster lab) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.lab.ApiProbe;
 import dev.kubeone.lab.HostScan;
+import dev.kubeone.lab.Program;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -50,10 +51,17 @@ final class ReplaceAllHosts extends Scenario {
         assertThat(backup.path("member").asText()).isIn(oldControlPlanes);
         assertThat(old).flatMap(new HostScan(hosts)::findings).isEmpty();
         old.forEach(host -> hosts.lab("host", "down", host));
+        cluster.all().forEach(host -> weigh(host, 1024));
+    }
+
+    private static void weigh(String host, int shares) {
+        Program.run(Map.of(), "docker", "update", "--cpu-shares=" + shares, host).mustSucceed();
     }
 
     private String started(String host, String role, int offset) {
         hosts.lab(Map.of("LAB_ROLE", role), "host", "up", host, cluster.address(offset));
+        // Real hosts that unpack packages take no processor time from the API servers. Here, the four get the weight of one.
+        weigh(host, 256);
         if (cluster.text().contains("virtualIP")) {
             hosts.addDistributionSource(host);
         }

@@ -1,5 +1,8 @@
 package dev.kubeone.hosts;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Controls which local files and variables a {@link HostAddress} may use to log in. */
@@ -15,6 +18,11 @@ public interface KeyAccess {
         public Optional<Secret> unseal(String reference) {
             return Optional.empty();
         }
+
+        @Override
+        public String text(Path file) throws IOException {
+            return Files.readString(file);
+        }
     };
 
     /**
@@ -26,4 +34,7 @@ public interface KeyAccess {
 
     /** Decrypts a {@code sealed:…} passphrase. Returns empty if it was sealed for another key. */
     Optional<Secret> unseal(String reference);
+
+    /** Reads a file with a password or a passphrase. */
+    String text(Path file) throws IOException;
 }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NumericNode;
+import dev.kubeone.catalog.limits.AliasText;
+import dev.kubeone.catalog.limits.InputLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +21,7 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 /** Parses the documents of a YAML or JSON file as kubectl and Helm do. */
 public final class Documents {
     /** In characters. */
-    private static final int LONGEST = 32_000_000;
+    private static final int LONGEST = InputLimit.RENDERED.most();
 
     /** The effective limit is on the size of the expanded tree. */
     private static final int MOST_ALIASES = 10_000;
@@ -34,7 +36,11 @@ public final class Documents {
 
     private final List<Document> documents = new ArrayList<>();
 
-    private Documents() {}
+    private final AliasText aliases;
+
+    private Documents(String text) {
+        aliases = new AliasText(text);
+    }
 
     /**
      * @param number the position in the file, starting at 1
@@ -45,7 +51,10 @@ public final class Documents {
 
     /** @throws BadManifestException for the first document that cannot be parsed */
     public static List<Document> parse(String text) {
-        var parsed = new Documents();
+        if (text.length() > LONGEST) {
+            throw new BadManifestException(1, 1, "the text is longer than " + InputLimit.RENDERED.text());
+        }
+        var parsed = new Documents(text);
         var line = 1;
         for (var part : split(text)) {
             if (!parsed.addJson(part, line)) {
@@ -56,9 +65,8 @@ public final class Documents {
         return List.copyOf(parsed.documents);
     }
 
-    /** Splits a text in front of each document separator, and removes a byte order mark. */
-    public static List<String> split(String file) {
-        var text = file.startsWith("\uFEFF") ? file.substring(1) : file;
+    /** Splits a text in front of each document separator. */
+    public static List<String> split(String text) {
         var parts = new ArrayList<String>();
         var start = 0;
         for (var separator = SEPARATOR.matcher(text); separator.find(); ) {
@@ -102,7 +110,7 @@ public final class Documents {
             while (composer.checkNode()) {
                 var node = composer.getNode();
                 line = firstLine + node.getStartMark().getLine();
-                documents.add(new Document(documents.size() + 1, line, new YamlToJson().of(node)));
+                documents.add(new Document(documents.size() + 1, line, new YamlToJson(aliases).of(node)));
             }
         } catch (MarkedYAMLException e) {
             throw invalid(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kubeone.catalog.limits.InputLimit;
 import java.math.BigInteger;
 import java.util.Base64;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.yaml.snakeyaml.error.YAMLException;
 /** Converts plain values to JSON trees. Size and depth are limited because nested YAML aliases could exhaust memory. */
 final class JsonTree {
     static final int DEEPEST = 100;
-    private static final int MOST_VALUES = 500_000;
+    private static final int MOST_VALUES = InputLimit.DOCUMENT_VALUES.most();
 
     private final JsonNodeFactory make = JsonNodeFactory.instance;
     private int values;

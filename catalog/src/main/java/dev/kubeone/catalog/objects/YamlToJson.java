@@ -3,6 +3,7 @@ package dev.kubeone.catalog.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kubeone.catalog.limits.AliasText;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -40,7 +41,12 @@ final class YamlToJson {
     private static final Set<Tag> TYPED = Set.of(PLAIN, Tag.NULL, Tag.BOOL, Tag.INT, Tag.FLOAT);
     private static final Pattern NOT_FINITE = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
 
+    private final AliasText aliases;
     private int values;
+
+    YamlToJson(AliasText aliases) {
+        this.aliases = aliases;
+    }
 
     /** @throws YAMLException if the document is too large, too deeply nested, or not representable in JSON */
     JsonNode of(Node document) {
@@ -56,6 +62,9 @@ final class YamlToJson {
             var array = MAKE.arrayNode();
             sequence.getValue().forEach(item -> array.add(node(item, depth + 1)));
             return array;
+        }
+        if (!aliases.allows(((ScalarNode) node).getValue())) {
+            throw new YAMLException(AliasText.EXCEEDED);
         }
         return scalar((ScalarNode) node);
     }

@@ -1,5 +1,6 @@
 package dev.kubeone.client.command;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.fields.FleetFields;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
 
 /** The flag that selects a fleet file. */
 final class FleetOption {
-    private static final int LARGEST = 1_000_000;
+    private static final int LARGEST = InputLimit.FLEET.most();
 
     @Option(
             names = {"-f", "--file"},

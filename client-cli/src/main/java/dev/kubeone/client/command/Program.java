@@ -37,6 +37,7 @@ public final class Program {
         line.setOut(new PrintWriter(console.out(), true, UTF_8));
         line.setErr(new PrintWriter(console.err(), true, UTF_8));
         line.setUsageHelpWidth(100);
+        line.setExpandAtFiles(false);
         CommandGroups.install(line, dialect);
         line.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
         line.setCaseInsensitiveEnumValuesAllowed(true);
@@ -46,7 +47,7 @@ public final class Program {
         line.setParameterExceptionHandler(new UsageReport(console));
         if (dialect == Dialect.KUBEONE) {
             line.setOverwrittenOptionsAllowed(true);
-            line.setExpandAtFiles(false);
+
             KubeOneHelp.install(line);
         }
         return line;

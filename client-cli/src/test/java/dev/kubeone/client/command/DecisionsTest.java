@@ -22,10 +22,10 @@ final class DecisionsTest extends CommandCase {
         assertThat(out()).contains("no space left on device", "kubeone-client retry prod --step w-1/PrepareOs");
 
         cluster.healed("PrepareOs");
-        assertThat(run("retry", "prod", "--reason", "freed space")).isZero();
+        assertThat(run("retry", "prod", "--reason", "@" + folder)).isZero();
         assertThat(run("watch", "prod")).isZero();
         assertThat(run("history", "prod")).isZero();
-        assertThat(out()).contains("decided: retry").contains("freed space");
+        assertThat(out()).contains("decided: retry").contains("@" + folder);
     }
 
     @Test

@@ -75,7 +75,7 @@ final class ManifestCommandsTest extends CommandCase {
     @Test
     void rejectsAnEndlessDeviceAsManifest() {
         assertThat(run("validate", "-m", "/dev/zero")).isEqualTo(15);
-        assertThat(err()).contains("larger than 8 MB").doesNotContain("-m FILE");
+        assertThat(err()).contains("larger than 3 MB").doesNotContain("-m FILE");
         forget();
         assertThat(run("validate", "-c", "/dev/zero")).isEqualTo(15);
         assertThat(err()).contains("larger than 1 MB");

@@ -1,11 +1,11 @@
 package dev.kubeone.client.console;
 
 import dev.kubeone.manifests.loading.Caller;
+import dev.kubeone.model.beside.FileText;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
-import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -37,8 +37,7 @@ public record ConsoleContext(
         return new ConsoleContext(
                 stream(FileDescriptor.out),
                 stream(FileDescriptor.err),
-                new BufferedReader(
-                        new InputStreamReader(new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8)),
+                new BufferedReader(FileText.reader(new FileInputStream(FileDescriptor.in))),
                 StandardStreams.isTerminal(0),
                 StandardStreams.isTerminal(1),
                 System.getenv(),

@@ -1,5 +1,6 @@
 package dev.kubeone.client.terraform;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.manifests.loading.BoundedFile;
 import dev.kubeone.manifests.terraform.TerraformFile;
@@ -8,6 +9,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the source given to {@code -t}: a file, {@code -} for standard input, or a Terraform working directory. */
 public final class TerraformSource {
     // A state file contains every resource and can reach tens of megabytes for a large infrastructure.
-    private static final int LARGEST = 64_000_000;
+    private static final int LARGEST = InputLimit.TERRAFORM_OUTPUT.most();
     private static final String HINT = "pass a file, - for standard input, or a Terraform working directory to -t";
 
     private TerraformSource() {}
@@ -78,6 +80,9 @@ public final class TerraformSource {
                     throw failure("-", "the input is larger than " + LARGEST / 1_000_000 + " MB", HINT, null);
                 }
             }
+        } catch (CharacterCodingException cause) {
+            throw failure(
+                    "-", "the input is not valid UTF-8 or UTF-16", "pass the output of terraform output -json", cause);
         } catch (IOException cause) {
             throw failure("-", "could not read standard input", HINT, cause);
         }

@@ -5,7 +5,6 @@ import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.KeyAccess;
 import dev.kubeone.hosts.Secret;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ enum LoginSecret {
         }
         if (reference.startsWith("file:")) {
             Identities.requireAllowed(at, access, reference);
-            return ofFile(at, reference.substring(5));
+            return ofFile(at, reference.substring(5), access);
         }
         if (reference.startsWith(SEALED)) {
             return access.unseal(reference)
@@ -53,9 +52,9 @@ enum LoginSecret {
         return new Secret(value);
     }
 
-    private Secret ofFile(HostAddress at, String path) {
+    private Secret ofFile(HostAddress at, String path, KeyAccess access) {
         try {
-            return new Secret(Files.readString(Path.of(path)).stripTrailing());
+            return new Secret(access.text(Path.of(path)).stripTrailing());
         } catch (IOException e) {
             throw failure(at, "the " + title + " file " + path + " cannot be read", e);
         }

@@ -7,10 +7,12 @@ import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.HostException.Kind;
 import dev.kubeone.hosts.KeyAccess;
 import dev.kubeone.hosts.Secret;
+import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +64,11 @@ class IdentityIT extends SshTestBase {
         SshServer.keygen(directory, "locked", "-t", "ed25519", "-N", MARKER);
         server.authorize(directory.resolve("locked.pub"));
         var access = new KeyAccess() {
+            @Override
+            public String text(Path file) throws IOException {
+                return KeyAccess.UNRESTRICTED.text(file);
+            }
+
             @Override
             public Optional<String> refusal(String source) {
                 return source.endsWith("/locked") ? Optional.empty() : Optional.of("it is not listed");

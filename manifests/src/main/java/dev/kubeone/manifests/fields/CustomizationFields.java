@@ -18,12 +18,15 @@ import java.util.Map;
 
 /** Fields of {@link CustomFile}, {@link Kubeadm} and {@link Journald}. */
 final class CustomizationFields {
-    static final Field<String> PATH =
-            text("path", TextCheck.ABSOLUTE_PATH, "Path on the hosts.").must().like("/etc/audit/policy.yaml");
+    static final Field<String> PATH = text(
+                    "path", TextCheck.ANY, "Absolute path on the hosts, without spaces or backslashes.")
+            .must()
+            .like("/etc/audit/policy.yaml");
     static final Field<String> SOURCE = text(
                     "source", TextCheck.ANY, "File with the content, relative to the manifest.")
             .like("files/policy.yaml");
-    static final Field<String> CONTENT = Field.of("content", new Block(TextCheck.ANY), "The content itself.");
+    static final Field<String> CONTENT =
+            Field.of("content", new Block(TextCheck.ANY), "The content itself, which may be empty.");
     static final Field<String> SECRET = Field.of(
                     "secret", new Secret(true, true), "The content of a file that must stay out of histories and logs.")
             .like("beside:files/webhook.conf");

@@ -1,5 +1,6 @@
 package dev.kubeone.manifests.files;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.manifests.rules.TextCheck;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
@@ -18,38 +19,34 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  * its configuration file.
  */
 public enum FileKind {
-    CERTIFICATES(Size.ON_HOSTS, "a PEM file with at least one certificate", TextCheck.CERTIFICATES::holds),
+    CERTIFICATES(CustomFile.LARGEST, "a PEM file with at least one certificate", TextCheck.CERTIFICATES::holds),
     AUDIT_POLICY(
-            Size.ON_HOSTS,
+            CustomFile.LARGEST,
             "an audit policy (apiVersion: audit.k8s.io/v1, kind: Policy, with rules)",
             text -> isDocument(text, "audit.k8s.io/v1", "Policy", "rules")),
     EVENT_RATE_LIMIT(
-            Size.ON_HOSTS,
+            CustomFile.LARGEST,
             "an EventRateLimit configuration (apiVersion: eventratelimit.admission.k8s.io/v1alpha1, kind:"
                     + " Configuration, with limits)",
             text -> isDocument(text, "eventratelimit.admission.k8s.io/v1alpha1", "Configuration", "limits")),
     POD_NODE_SELECTOR(
-            Size.ON_HOSTS,
+            CustomFile.LARGEST,
             "a PodNodeSelector configuration (podNodeSelectorPluginConfig with a selector string per namespace)",
             FileKind::isNodeSelectors),
     ENCRYPTION(
-            Size.ON_HOSTS,
+            CustomFile.LARGEST,
             "an encryption configuration (apiVersion: apiserver.config.k8s.io/v1, kind: "
                     + "EncryptionConfiguration, with resources)",
             text -> isDocument(text, "apiserver.config.k8s.io/v1", "EncryptionConfiguration", "resources")),
     AUTHENTICATION(
-            Size.ON_HOSTS,
+            CustomFile.LARGEST,
             "an authentication configuration (kind: AuthenticationConfiguration)",
             text -> is(root(text), "kind", "AuthenticationConfiguration")),
     PLAIN_TEXT(CustomFile.LARGEST, "UTF-8 text", text -> text.indexOf(0) < 0 && text.indexOf(0xFFFD) < 0),
     HELM_VALUES(
-            8_000_000, "a YAML mapping", text -> new ValuesFile(text).problem().isEmpty());
-
-    /** Sizes in bytes. */
-    private static final class Size {
-        // The file is passed to a script as a variable, which Linux limits to 128 KiB.
-        static final int ON_HOSTS = 96_000;
-    }
+            InputLimit.HELM_VALUES.most(),
+            "a YAML mapping",
+            text -> new ValuesFile(text).problem().isEmpty());
 
     private final int largest;
     private final String expects;

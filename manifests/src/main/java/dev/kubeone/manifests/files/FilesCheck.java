@@ -1,5 +1,6 @@
 package dev.kubeone.manifests.files;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
@@ -11,7 +12,7 @@ import java.util.List;
 /** Validates every file that a manifest references and reports problems at the referencing field. */
 public final class FilesCheck {
     /** The maximum size in bytes of a packaged chart that is sent to the worker. */
-    public static final int LARGEST_CHART = 8_000_000;
+    public static final int LARGEST_CHART = InputLimit.CHART_ARCHIVE.most();
 
     private static final int LARGEST_CHART_FILE = 256_000;
 

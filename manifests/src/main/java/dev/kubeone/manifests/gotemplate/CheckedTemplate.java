@@ -23,6 +23,7 @@ public record CheckedTemplate(
         try {
             var syntax = Parser.parse(text);
             syntax.commands().forEach(command -> vocabulary.translate(command, notes));
+            LoopLimit.apply(text, notes);
             var modifies = syntax.commands().stream()
                     .anyMatch(command ->
                             MODIFYING.stream().anyMatch(command.head().base()::is));

@@ -75,7 +75,10 @@ final class Notes {
     /** Returns the text with the edits applied. Every line keeps its number. */
     String edited() {
         var sorted = new ArrayList<>(edits);
-        sorted.sort(Comparator.comparingInt(Edit::start).thenComparing(Edit::end, Comparator.reverseOrder()));
+        // An insertion precedes a replacement that starts at the same place.
+        sorted.sort(Comparator.comparingInt(Edit::start)
+                .thenComparing(edit -> edit.end() > edit.start())
+                .thenComparing(Edit::end, Comparator.reverseOrder()));
         var result = new StringBuilder();
         var at = 0;
         for (var edit : sorted) {

@@ -1,5 +1,6 @@
 package dev.kubeone.manifests.loading;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.failure.Failure;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class AddonFiles {
     // Limits how much is read before packing, in case the directory contains a container image by mistake.
-    static final long LARGEST = 32_000_000;
-    static final int MOST_FILES = 2_000;
+    static final long LARGEST = InputLimit.DIRECTORY.most();
+    static final int MOST_FILES = InputLimit.DIRECTORY_FILES.most();
 
     private static final Pattern MANIFEST = Pattern.compile("(?is).*\\.(yaml|yml|json)");
     private static final Pattern OBJECT = Pattern.compile("(?m)^\\W*apiVersion\\W");

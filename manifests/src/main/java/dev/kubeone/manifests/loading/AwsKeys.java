@@ -1,10 +1,12 @@
 package dev.kubeone.manifests.loading;
 
+import dev.kubeone.catalog.limits.InputLimit;
+import dev.kubeone.model.beside.FileRefusedException;
+import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +27,7 @@ final class AwsKeys {
     private static final String TEMPORARY_PREFIX = "ASIA";
     private static final String TEMPORARY_SETTING =
             "AWS_SESSION_TOKEN|SSO_.*|ROLE_ARN|CREDENTIAL_PROCESS|LOGIN_SESSION";
-    private static final int LARGEST = 1_000_000;
+    private static final int LARGEST = InputLimit.CREDENTIALS.most();
 
     private AwsKeys() {}
 
@@ -71,7 +73,7 @@ final class AwsKeys {
         var heading = Pattern.compile("\\[\\s*(profile\\s+)?" + Pattern.quote(profile) + "\\s*]");
         var inside = false;
         for (var line : lines(file)) {
-            var text = line.replace("\uFEFF", "").strip();
+            var text = line.strip();
             if (text.startsWith("[")) {
                 inside = heading.matcher(text).lookingAt();
             } else if (inside && text.contains("=") && !text.startsWith("#")) {
@@ -89,7 +91,9 @@ final class AwsKeys {
         try {
             var content = BoundedFile.read(file, LARGEST)
                     .orElseThrow(() -> failure(file, "the file is larger than 1 MB", null));
-            return new String(content, StandardCharsets.UTF_8).lines().toList();
+            return FileText.of(content).lines().toList();
+        } catch (FileRefusedException cause) {
+            throw failure(file, "the file " + cause.getMessage(), cause);
         } catch (IOException cause) {
             throw failure(file, "could not read the file (" + cause.getClass().getSimpleName() + ")", cause);
         }

@@ -1,5 +1,6 @@
 package dev.kubeone.manifests.loading;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.manifests.credentials.CredentialCatalog;
 import dev.kubeone.manifests.credentials.CredentialSources;
 import dev.kubeone.manifests.credentials.CredentialSources.Role;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports missing provider credentials before a run starts. */
 public final class CredentialCheck {
-    private static final int LARGEST = 1_000_000;
+    private static final int LARGEST = InputLimit.CREDENTIALS.most();
 
     private CredentialCheck() {}
 

@@ -1,5 +1,6 @@
 package dev.kubeone.manifests.loading;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.manifests.reading.ReadResult;
 import dev.kubeone.manifests.terraform.TerraformFile;
@@ -25,7 +26,7 @@ import java.util.Objects;
  */
 public record ManifestSource(String file, Path directory, TerraformFile terraform, Map<String, String> credentials) {
     // A manifest with 1,000 hosts is under 1 MB. The limit fails fast on a wrong file, such as a disk image.
-    private static final int LARGEST = 8_000_000;
+    private static final int LARGEST = InputLimit.MANIFEST.most();
 
     public ManifestSource {
         credentials = Map.copyOf(credentials);

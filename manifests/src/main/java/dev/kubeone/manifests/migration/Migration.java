@@ -22,7 +22,7 @@ public final class Migration {
      *     changes
      */
     public static Migrated migrate(String text, ManifestVersion to) {
-        TracedText traced = TracedText.of(text.startsWith("\uFEFF") ? text.substring(1) : text);
+        TracedText traced = TracedText.of(text);
         ManifestVersion from = FoundVersion.of(draft(traced));
         if (to.isBefore(from)) {
             throw new MigrationRefusedException(new Obstacle(

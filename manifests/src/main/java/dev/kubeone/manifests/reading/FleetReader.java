@@ -1,5 +1,6 @@
 package dev.kubeone.manifests.reading;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.manifests.fields.FleetFields;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlPath;
@@ -15,7 +16,7 @@ import java.util.Optional;
 /** Reads a fleet file and its manifests, and reports the problems of the file with their lines. */
 public final class FleetReader {
     /** A rollout has one history, and Temporal limits its length. */
-    private static final int MOST_CLUSTERS = 200;
+    private static final int MOST_CLUSTERS = InputLimit.FLEET_CLUSTERS.most();
 
     private final String file;
     private final Diagnostics diagnostics = new Diagnostics();

@@ -87,10 +87,10 @@ final class NodeFileRules {
     }
 
     private static void content(CustomFile file, String path, Diagnostics diagnostics) {
-        if (Stream.of(file.source(), file.content(), file.secret())
-                        .filter(text -> !text.isEmpty())
-                        .count()
-                != 1) {
+        var given = Stream.of(file.source(), file.content(), file.secret())
+                .filter(text -> !text.isEmpty())
+                .count();
+        if (given > 1 || (given == 0 && !diagnostics.has(path + ".content"))) {
             diagnostics.problem(path, "requires exactly one of source, content and secret", "");
         } else if (file.content().indexOf(0) >= 0) {
             diagnostics.problem(path + ".content", "contains binary data", "Use text");
@@ -101,8 +101,13 @@ final class NodeFileRules {
 
     private static void place(
             KubeOneCluster cluster, CustomFile file, List<CustomFile> earlier, String path, Diagnostics diagnostics) {
-        if (!file.path().matches("(/[^/\\s]+)+") || file.path().contains("/./")) {
-            diagnostics.problem(path + ".path", "must be the plain path of a file, without spaces", "");
+        if (!file.path().matches("(/(?!\\.\\.?(/|$))[^/]+)+")) {
+            diagnostics.problem(path + ".path", "must be the absolute path of a file, without . or ..", "");
+        } else if (!file.path().matches("[^\\s\\\\\\p{Cc}]+")) {
+            diagnostics.problem(
+                    path + ".path",
+                    "contains a space, a backslash or a control character, which are not supported",
+                    "Use another name");
         } else if (OwnedSettings.file(file.path())) {
             diagnostics.problem(
                     path + ".path",

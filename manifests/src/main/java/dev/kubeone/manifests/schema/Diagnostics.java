@@ -101,6 +101,11 @@ public final class Diagnostics {
         secrets.seen(path, node);
     }
 
+    /** Whether the document has a value at this path. */
+    public boolean has(String path) {
+        return places.containsKey(path);
+    }
+
     /** Whether the document has a value at this path pattern. */
     public boolean given(String pattern) {
         return given.containsKey(pattern);

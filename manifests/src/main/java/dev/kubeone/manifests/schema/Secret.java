@@ -1,5 +1,6 @@
 package dev.kubeone.manifests.schema;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.secret.FreeValue;
 import dev.kubeone.model.secret.SecretRef;
@@ -24,7 +25,7 @@ public record Secret(boolean inline, boolean whole) implements Type<String> {
     private static final Pattern MISTYPED =
             Pattern.compile("(?i)\\s*(ref\\s*:\\s*)?\\$?(env|evn|nev|file|fiel|flie)\\s*[:;=]\\s*[\\w/.~-]+\\s*");
 
-    private static final int LARGEST_FILE = 96_000;
+    private static final int LARGEST_FILE = InputLimit.HOST_FILE.most();
 
     public Secret(boolean inline) {
         this(inline, false);

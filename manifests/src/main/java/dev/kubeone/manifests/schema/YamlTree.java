@@ -1,5 +1,6 @@
 package dev.kubeone.manifests.schema;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import java.util.Optional;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
@@ -16,13 +17,13 @@ import org.yaml.snakeyaml.resolver.Resolver;
 /** Parses one YAML document into a node tree, with limits on size, depth and aliases. */
 public final class YamlTree {
     /** The maximum document length in characters. */
-    public static final int LONGEST = 3 * 1024 * 1024;
+    public static final int LONGEST = InputLimit.MANIFEST.most();
 
     /** The problem of a text that has only blank lines and comments. */
     public static final String EMPTY = "the file is empty";
 
     /** Parsing time is quadratic in the line length. */
-    private static final int LONGEST_LINE = 100_000;
+    private static final int LONGEST_LINE = InputLimit.LINE.most();
 
     private static final int DEEPEST = 50;
     /** The effective limit on aliases is the size of the expanded tree. */
@@ -35,7 +36,7 @@ public final class YamlTree {
      */
     public static Optional<Node> parse(String text, Diagnostics diagnostics) {
         if (text.length() > LONGEST) {
-            diagnostics.problem((Mark) null, "the file is larger than 3 MB", "");
+            diagnostics.problem((Mark) null, "the file is larger than " + InputLimit.MANIFEST.text(), "");
             return Optional.empty();
         }
         if (hasLongLine(text)) {
@@ -43,7 +44,7 @@ public final class YamlTree {
             return Optional.empty();
         }
         try {
-            return document(text, diagnostics).filter(root -> TreeBounds.hold(root, diagnostics));
+            return document(text, diagnostics).filter(root -> TreeBounds.hold(root, text, diagnostics));
         } catch (MarkedYAMLException e) {
             diagnostics.problem(e.getProblemMark(), "is not valid YAML: " + problem(e), noBreakSpace(text));
         } catch (ReaderException e) {
@@ -81,8 +82,8 @@ public final class YamlTree {
         LoaderOptions options = new LoaderOptions();
         options.setNestingDepthLimit(DEEPEST);
         options.setMaxAliasesForCollections(MOST_ALIASES);
-        String plain = text.startsWith("\uFEFF") ? text.substring(1) : text;
-        Composer composer = new Composer(new ParserImpl(new StreamReader(plain), options), new Resolver(), options);
+
+        Composer composer = new Composer(new ParserImpl(new StreamReader(text), options), new Resolver(), options);
         if (!composer.checkNode()) {
             diagnostics.problem((Mark) null, EMPTY, "");
             return Optional.empty();

@@ -3,6 +3,7 @@ package dev.kubeone.manifests.terraform;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Origin;
 import dev.kubeone.manifests.schema.Trees;
@@ -18,7 +19,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 /** Converts a JSON value to a YAML tree. Each node's mark records the output and attribute that it came from. */
 final class JsonTree {
     /** Enough for a thousand hosts with forty attributes each. */
-    static final int MOST_NODES = 50_000;
+    static final int MOST_NODES = InputLimit.TERRAFORM_VALUES.most();
 
     private final JsonParser json;
     private final boolean sensitive;

@@ -45,7 +45,17 @@ public final class ManifestWriter {
 
     /** Returns the fields as a JSON tree. */
     public static JsonNode tree(KubeOneCluster cluster) {
-        return new Fields(true).of(ClusterFields.SHAPE, data(cluster));
+        return fields(cluster, true);
+    }
+
+    private static JsonNode fields(KubeOneCluster cluster, boolean masks) {
+        var tree = new Fields(masks).of(ClusterFields.SHAPE, data(cluster));
+        for (var file : tree.path("files")) {
+            if (!file.has("source") && !file.has("content") && !file.has("secret")) {
+                ((ObjectNode) file).put("content", "");
+            }
+        }
+        return tree;
     }
 
     private static JsonNode data(KubeOneCluster cluster) {
@@ -62,7 +72,7 @@ public final class ManifestWriter {
 
     /** The only form in which no value is masked. It is for an encrypted file. */
     public static JsonNode unmasked(KubeOneCluster cluster) {
-        return new Fields(false).of(ClusterFields.SHAPE, data(cluster));
+        return fields(cluster, false);
     }
 
     private static String write(ObjectMapper mapper, JsonNode tree) {

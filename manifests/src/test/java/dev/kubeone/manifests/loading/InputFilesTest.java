@@ -63,7 +63,7 @@ class InputFilesTest {
                 "# only a comment\n",
                 "---\n",
                 "null",
-                "\uFEFFa: 1\r\n",
+                "a: 1\r\n",
                 "a: 1\na: 2\n",
                 "a: 1\n---\nb: 2\n",
                 "80: http\non: 1\n",

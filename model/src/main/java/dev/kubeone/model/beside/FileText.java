@@ -1,31 +1,37 @@
 package dev.kubeone.model.beside;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.nio.charset.Charset;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
-/** Decodes the text files that users write. */
+/** Decodes all text that users write: UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. */
 public final class FileText {
     private FileText() {}
 
-    /**
-     * Reads UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes.
-     *
-     * @throws FileRefusedException for any other encoding
-     */
+    /** Omits a byte order mark. A read fails at invalid bytes. */
+    public static Reader reader(InputStream in) {
+        return new UnicodeReader(in);
+    }
+
+    /** @throws FileRefusedException for any other encoding */
     public static String of(byte[] content) {
-        var bytes = ByteBuffer.wrap(content);
-        var mark = content.length < 2 ? 0 : bytes.getChar(0);
-        var charset = mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        var reader = new UnicodeReader(new ByteArrayInputStream(content));
+        var text = new StringWriter();
         try {
-            return charset.newDecoder().decode(bytes).toString();
-        } catch (CharacterCodingException invalid) {
-            var line = 1
-                    + new String(content, 0, bytes.position(), charset)
-                            .chars()
-                            .filter(each -> each == '\n')
-                            .count();
-            throw new FileRefusedException("is not valid " + charset + " in line " + line, "Save it as UTF-8", invalid);
+            reader.transferTo(text);
+            return text.toString();
+        } catch (IOException invalid) {
+            var charset = Charset.forName(reader.getEncoding());
+            var before = new String(content, charset).chars().takeWhile(each -> each != 0xFFFD);
+            throw new FileRefusedException(
+                    "is not valid " + charset + " in line "
+                            + (1 + before.filter(each -> each == '\n').count()),
+                    "Save it as UTF-8",
+                    invalid);
         }
     }
 }

@@ -1,9 +1,10 @@
 package dev.kubeone.model.manifest;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import java.util.List;
 
 /**
- * A file on hosts. Exactly one of {@code source}, {@code content} and {@code secret} is set.
+ * A file on hosts. At most one of {@code source}, {@code content} and {@code secret} is set; without any, the file is empty.
  *
  * @param source a path relative to the manifest
  * @param secret a secret reference
@@ -12,7 +13,7 @@ import java.util.List;
  */
 public record CustomFile(String path, String source, String content, String secret, String mode, List<String> hosts) {
     /** In bytes. A script gets the content as a variable, which Linux limits to 128 KiB. */
-    public static final int LARGEST = 96_000;
+    public static final int LARGEST = InputLimit.HOST_FILE.most();
 
     public static final String CONTROL_PLANE = "controlPlane";
     public static final String WORKERS = "workers";

@@ -1,5 +1,6 @@
 package dev.kubeone.model.messages;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
@@ -31,7 +32,7 @@ public record FileBundle(String sha256, String archive, NamedFiles named, Map<St
     public static final FileBundle EMPTY = ofAddons("", "");
 
     /** The maximum total size before base64 encoding. Fits 32 MB of incompressible data in 2,000 files. */
-    public static final int MAX_BYTES = 36_000_000;
+    public static final int MAX_BYTES = InputLimit.PACKED.most();
 
     public FileBundle {
         named = named == null ? NamedFiles.NONE : named;

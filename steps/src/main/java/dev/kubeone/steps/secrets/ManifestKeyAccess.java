@@ -2,8 +2,13 @@ package dev.kubeone.steps.secrets;
 
 import dev.kubeone.hosts.KeyAccess;
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.model.beside.FileRefusedException;
+import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.secret.SecretRef;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Applies the rules for references to the SSH keys, certificates, passphrases and agents that a manifest names. */
@@ -17,6 +22,15 @@ public record ManifestKeyAccess(Secrets secrets) implements KeyAccess {
             return secrets.sources().refusal(new SecretRef(SecretRef.Source.FILE, source.substring("file:".length())));
         }
         return secrets.sources().sshRefusal(source);
+    }
+
+    @Override
+    public String text(Path file) throws IOException {
+        try {
+            return FileText.of(Files.readAllBytes(file));
+        } catch (FileRefusedException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     @Override

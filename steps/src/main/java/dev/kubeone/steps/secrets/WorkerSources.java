@@ -1,6 +1,9 @@
 package dev.kubeone.steps.secrets;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.model.beside.FileRefusedException;
+import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
@@ -9,9 +12,6 @@ import dev.kubeone.model.secret.AllowedReferences;
 import dev.kubeone.model.secret.SecretRef;
 import dev.kubeone.model.secret.WorkerSecrets;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The variables and files of a worker, as far as manifests may read them. */
 public final class WorkerSources {
-    private static final int LARGEST = 8_000_000;
+    private static final int LARGEST = InputLimit.REFERENCED_FILE.most();
     private static final String UNLISTED = "it is not listed in the worker's " + AllowedReferences.VARIABLE;
     private static final String OWN = "it is one of the worker's own secrets or state files";
 
@@ -120,13 +120,9 @@ public final class WorkerSources {
             if (bytes.length > LARGEST) {
                 throw failure(reference, "the file is larger than " + LARGEST / 1_000_000 + " MB", next, null);
             }
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString()
-                    .strip();
-        } catch (CharacterCodingException e) {
-            throw failure(reference, "the file is not valid UTF-8", "save it as UTF-8, or encode it in base64", e);
+            return FileText.of(bytes).strip();
+        } catch (FileRefusedException e) {
+            throw failure(reference, "the file " + e.getMessage(), "save it as UTF-8, or encode it in base64", e);
         } catch (IOException e) {
             throw failure(reference, "the worker cannot read the file (" + FileFault.why(e) + ")", next, e);
         }

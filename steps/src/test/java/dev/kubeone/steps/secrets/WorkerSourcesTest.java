@@ -167,6 +167,14 @@ class WorkerSourcesTest {
     }
 
     @Test
+    void aByteOrderMarkIsNotPartOfASecretOrAPassword() throws IOException {
+        var file = Files.writeString(Path.of(root + "/team/password"), "\uFEFFsecret");
+
+        assertThat(secrets().resolve("file:" + file).reveal()).isEqualTo("secret");
+        assertThat(new ManifestKeyAccess(secrets()).text(file)).isEqualTo("secret");
+    }
+
+    @Test
     void directoriesAndDevicesAreNotSecrets() {
         refused("file:/dev/null", "not a regular file");
         for (var text : List.of("file:" + root + "/team", "file:/dev/stdout", "file:" + root + "/absent")) {

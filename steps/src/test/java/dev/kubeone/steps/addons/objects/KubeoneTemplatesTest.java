@@ -62,6 +62,22 @@ class KubeoneTemplatesTest {
     }
 
     @Test
+    void loopsAreBoundedAndOtherwiseUnchanged() {
+        assertRenders(NONE, """
+                {{ range $n := until 3 -}} {{ $n }} {{- end }}. => 012.
+                {{ range list }}some{{ else }}none{{ end }} => none
+                {{ define "x" -}} {{ range until . }}x{{ end }} {{- end }}{{ template "x" 2 }} => xx
+                {{ block "y" 2 }}{{ range until . }}{{ if . }}{{ break }}{{ end }}y{{ end }}{{ end }} => y
+                """);
+
+        assertThatThrownBy(
+                        () -> render(NONE, "a: 1\n{{ range until 100000 }}{{ range until 100000 }}#{{ end }}{{ end }}"))
+                .hasMessageContaining("line 2: the loops take more than 100,000 rounds");
+        assertThatThrownBy(() -> render(NONE, "{{ until 10000000000 | len }}"))
+                .hasMessageContaining("more than 100,000 rounds");
+    }
+
+    @Test
     void presentSectionsAreTrueAndAbsentOnesAreNil() {
         assertRenders(AWS, """
                 {{ if .Config.CloudProvider.AWS }}on-aws{{ else }}elsewhere{{ end }} => on-aws

@@ -69,7 +69,6 @@
     <opentelemetry.version>1.57.0</opentelemetry.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir.format.version>2.103.0</palantir.format.version>
-    <oras.version>0.7.0</oras.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
     <s3proxy.version>3.0.0</s3proxy.version>
@@ -384,11 +383,6 @@
         <groupId>org.apache.jclouds.api</groupId>
         <artifactId>s3</artifactId>
         <version>${jclouds.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>land.oras</groupId>
-        <artifactId>oras-java-sdk</artifactId>
-        <version>${oras.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

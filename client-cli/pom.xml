@@ -21,8 +21,8 @@
       <artifactId>client</artifactId>
     </dependency>
     <dependency>
-      <groupId>land.oras</groupId>
-      <artifactId>oras-java-sdk</artifactId>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-toml</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -55,7 +55,7 @@ kubernetes_debs() { # <version>
   echo 'KUBELET_EXTRA_ARGS=' >"$root/etc/default/kubelet"
   install -m 755 "$lab/mirror/kubelet-postinst.sh" "$root/DEBIAN/postinst"
   make_deb "$folder" kubelet "$number" \
-    "iptables (>= 1.4.21), kubernetes-cni (>= 1.2.0), iproute2, mount, util-linux, ethtool, socat, conntrack" "$root"
+    "kubernetes-cni (>= 1.2.0), mount, util-linux" "$root" "Recommends: iptables (>= 1.8.4)"
 
   install -D -m 755 -t "$root/usr/bin" "$binaries/kubeadm"
   mkdir -p "$root/usr/lib/systemd/system/kubelet.service.d"

@@ -2,6 +2,8 @@
 """Puts an image that "docker save" wrote into a registry, its layers compressed with zstd: hosts of the lab share two cores,
 and unpack those in a quarter of the time that gzip takes. containerd 1 reads such layers only with the media types of OCI.
 
+As in public registries, the tag names an index, which also lists 32-bit variants and an attestation. Those cannot run.
+
 Usage:  push-image.py ARCHIVE REGISTRY REPOSITORY:TAG…
 """
 
@@ -13,6 +15,13 @@ import sys
 import tarfile
 import urllib.error
 import urllib.request
+
+PLATFORMS = [
+    {"os": "linux", "architecture": "386"},
+    {"os": "linux", "architecture": "amd64"},
+    {"os": "linux", "architecture": "arm", "variant": "v7"},
+    {"os": "unknown", "architecture": "unknown"},
+]
 
 
 def request(method, url, body=None, kind="application/octet-stream"):
@@ -43,6 +52,14 @@ def unpacked(layer: bytes) -> bytes:
     return gzip.decompress(layer) if layer.startswith(b"\x1f\x8b") else layer
 
 
+def push_manifest(place: str, manifest: dict[str, object], tag: str = "") -> dict[str, object]:
+    """The manifest's descriptor, once the repository has it."""
+    body = json.dumps({"schemaVersion": 2, **manifest}).encode()
+    digest = "sha256:" + hashlib.sha256(body).hexdigest()
+    request("PUT", f"{place}/manifests/{tag or digest}", body, manifest["mediaType"])
+    return {"mediaType": manifest["mediaType"], "digest": digest, "size": len(body)}
+
+
 def main():
     archive, registry, *references = sys.argv[1:]
     with tarfile.open(archive) as tar:
@@ -54,14 +71,19 @@ def main():
         ]
     for reference in references:
         repository, tag = reference.rsplit(":", 1)
-        manifest = {
-            "schemaVersion": 2,
-            "mediaType": "application/vnd.oci.image.manifest.v1+json",
-            "config": described("config.v1+json", push_blob(registry, repository, config), config),
-            "layers": [described("layer.v1.tar+zstd", push_blob(registry, repository, layer), layer) for layer in layers],
-        }
-        body = json.dumps(manifest).encode()
-        request("PUT", f"{registry}/v2/{repository}/manifests/{tag}", body, manifest["mediaType"])
+        place = f"{registry}/v2/{repository}"
+        entries = []
+        for platform in PLATFORMS:
+            runs = platform["architecture"] == "amd64"
+            settings = config if runs else json.dumps({**platform, "rootfs": {"type": "layers", "diff_ids": []}}).encode()
+            manifest = {
+                "mediaType": "application/vnd.oci.image.manifest.v1+json",
+                "config": described("config.v1+json", push_blob(registry, repository, settings), settings),
+                "layers": [described("layer.v1.tar+zstd", push_blob(registry, repository, layer), layer) for layer in layers if runs],
+            }
+            entries.append({**push_manifest(place, manifest), "platform": platform})
+        entries[-1]["annotations"] = {"vnd.docker.reference.type": "attestation-manifest", "vnd.docker.reference.digest": entries[1]["digest"]}
+        push_manifest(place, {"mediaType": "application/vnd.oci.image.index.v1+json", "manifests": entries}, tag)
 
 
 if __name__ == "__main__":

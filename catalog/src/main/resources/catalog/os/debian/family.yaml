@@ -9,7 +9,7 @@ packages:
   manager: apt
   format: deb
   holdsContainerd: true
-  programs: {cmp: diffutils, curl: curl, diff: diffutils, gpg: gnupg, gzip: gzip, openssl: openssl, tar: tar}
+  programs: {cmp: diffutils, curl: curl, diff: diffutils, gpg: gnupg, gzip: gzip, iptables: iptables, openssl: openssl, tar: tar}
   repositories:
     kubernetes:
       file: /etc/apt/sources.list.d/kubeone-kubernetes.list

@@ -9,7 +9,7 @@ packages:
   manager: dnf
   format: rpm
   holdsContainerd: false
-  programs: {cmp: diffutils, cpio: cpio, curl: curl, diff: diffutils, gpg: gnupg2, gzip: gzip, openssl: openssl, tar: tar}
+  programs: {cmp: diffutils, cpio: cpio, curl: curl, diff: diffutils, gpg: gnupg2, gzip: gzip, iptables: iptables, openssl: openssl, tar: tar}
   plugins: [python3-dnf-plugin-versionlock]
   repositories:
     kubernetes:

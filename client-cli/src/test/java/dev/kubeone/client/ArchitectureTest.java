@@ -18,13 +18,13 @@ final class ArchitectureTest {
 
     /** Every request must use the proxy and CAs of {@code Http}. */
     @Test
-    void onlyKnownClassesCreateHttpClients() {
+    void noClassCreatesAnHttpClient() {
         var creators = CLIENT.stream()
                 .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
                 .filter(call -> HttpClients.areCreatedBy(call.getTargetOwner().getName(), call.getName()))
                 .map(call -> call.getOriginOwner().getName().replaceAll(".*[.]|[$].*", ""));
 
-        assertThat(creators).containsOnly("ImageMirror");
+        assertThat(creators).isEmpty();
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.NIGHTLY)
 class MirrorImagesE2E {
     private static final String REGISTRY = "127.0.0.1:" + System.getenv().getOrDefault("LAB_REGISTRY_PORT", "5000");
-    private static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
+
     private static final String INDEX = "application/vnd.oci.image.index.v1+json";
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -33,14 +33,7 @@ class MirrorImagesE2E {
     @Test
     void aRegistryGetsWhatAClusterPullsWithTheSameDigestsAndOnce() throws Exception {
         Program.run(Map.of(), Checkout.LAB.toString(), "serve", "up").mustSucceed();
-        var pause = head("pause", "3.10.1", MANIFEST);
-        var content = """
-                {"schemaVersion": 2, "mediaType": "%s", "manifests": [{"mediaType": "%s", "digest": "%s", "size": %s,
-                 "platform": {"architecture": "amd64", "os": "linux"}}]}
-                """.formatted(INDEX, MANIFEST, digest(pause), size(pause));
-        assertThat(send(request("pause", "all").header("Content-Type", INDEX).PUT(BodyPublishers.ofString(content)))
-                        .statusCode())
-                .isEqualTo(201);
+        var pause = head("pause", "3.10.1", INDEX);
         var manifest = write();
         var place = "copies-" + ProcessHandle.current().pid();
 
@@ -48,10 +41,10 @@ class MirrorImagesE2E {
 
         assertThat(first.output())
                 .contains("copied " + REGISTRY + "/" + place + "/kube-apiserver:v1.34.3")
-                .contains("copied " + REGISTRY + "/" + place + "/pause:all")
+                .contains("copied " + REGISTRY + "/" + place + "/library/busybox:1.35")
                 .contains(" copied, 0 already present, 0 failed");
-        assertThat(digest(head(place + "/pause", "all", INDEX))).isEqualTo(digest(head("pause", "all", INDEX)));
-        assertThat(digest(head(place + "/pause", "3.10.1", MANIFEST))).isEqualTo(digest(pause));
+
+        assertThat(digest(head(place + "/pause", "3.10.1", INDEX))).isEqualTo(digest(pause));
         assertThat(mirror(manifest, place).mustSucceed().output()).contains("0 copied, ");
     }
 
@@ -61,7 +54,7 @@ class MirrorImagesE2E {
                 apiVersion: v1
                 kind: Pod
                 metadata: {name: one, namespace: default}
-                spec: {containers: [{name: one, image: '{{ Registry "registry.k8s.io" }}/pause:all'}]}
+                spec: {containers: [{name: one, image: '{{ Registry "registry.k8s.io" }}/library/busybox:1.35'}]}
                 """);
         Files.createDirectories(folder.resolve(".config/containers"));
         Files.writeString(folder.resolve(".config/containers/registries.conf"), """
@@ -110,9 +103,5 @@ class MirrorImagesE2E {
 
     private static String digest(HttpResponse<String> answer) {
         return answer.headers().firstValue("Docker-Content-Digest").orElseThrow();
-    }
-
-    private static String size(HttpResponse<String> answer) {
-        return answer.headers().firstValue("Content-Length").orElseThrow();
     }
 }

@@ -9,7 +9,6 @@ public final class HttpClients {
             ".*Http(Async)?Client(\\$Builder)?\\.(newBuilder|newHttpClient|builder|create|<init>)",
             "java\\.net\\.URL\\.(openConnection|openStream|getContent)",
             "software\\.amazon\\..*(Client|DefaultCredentialsProvider)\\.(builder|create)",
-            "land\\.oras\\.Registry\\.builder",
             "io\\.fabric8\\..*ClientBuilder\\.<init>",
             "io\\.opentelemetry\\..*(Exporter|AutoConfiguredOpenTelemetrySdk)\\.(builder|getDefault|initialize)",
             "com\\.marcnuri\\.helm\\.Helm\\.(repo|registry|search|show|push|dependency)"));

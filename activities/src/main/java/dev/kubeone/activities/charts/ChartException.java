@@ -23,6 +23,16 @@ final class ChartException extends Exception {
                 "cancel the run, correct the release's chart, version or URL, and apply again");
     }
 
+    /** @param sent whether the request had the release's credentials */
+    static ChartException denied(String why, boolean sent) {
+        return new ChartException(
+                FailureKind.CREDENTIALS,
+                why,
+                sent
+                        ? "check that the release's auth is valid and may read this chart, then retry"
+                        : "check the chart's name and set the release's auth, which is sent only to the server that the manifest names");
+    }
+
     FailureKind kind() {
         return kind;
     }

@@ -1,14 +1,12 @@
 package dev.kubeone.activities.charts;
 
+import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.helm.ChartVersions;
 import dev.kubeone.helm.HelmFailedException;
 import dev.kubeone.hosts.Secret;
-import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.workflows.http.Http;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,39 +23,26 @@ record ChartRequests(Http http, Optional<Secret> login, String version) {
     private static final Duration LONGEST = Duration.ofMinutes(2);
 
     /** The indexes of large repositories have tens of megabytes. */
-    private static final int LARGEST_MEGABYTES = 200;
+    static final int LARGEST_MEGABYTES = InputLimit.CHART_DOWNLOAD.most() / 1_000_000;
 
     ChartRequests anonymous() {
         return new ChartRequests(http, Optional.empty(), version);
     }
 
-    HttpResponse<byte[]> get(URI url, Optional<Secret> authorization, String accept) throws IOException {
-        var headers = new HashMap<>(Map.of("Accept", accept, "User-Agent", "kubeone-worker"));
-        authorization.ifPresent(value -> headers.put("Authorization", value.reveal()));
-        return http.get(url, headers, LONGEST, LARGEST_MEGABYTES);
-    }
-
-    /** Downloads a file with the release's credentials. */
+    /** Downloads a file with the release's credentials. The body of an error is not shown, because it may echo them. */
     byte[] file(URI url, String accept) throws IOException, ChartException {
-        return body(get(url, login, accept));
-    }
-
-    /** Returns the body of a successful response. That of an error is not shown, because it may echo credentials. */
-    byte[] body(HttpResponse<byte[]> response) throws IOException, ChartException {
+        var headers = new HashMap<>(Map.of("Accept", accept, "User-Agent", "kubeone-worker"));
+        login.ifPresent(value -> headers.put("Authorization", value.reveal()));
+        var response = http.get(url, headers, LONGEST, LARGEST_MEGABYTES);
         var status = response.statusCode();
         var why = shown(response.uri()) + " returned HTTP " + status;
         if (status == 200) {
             return response.body();
         }
         if (status == 401 || status == 403) {
-            var sent = login.isPresent()
-                    && response.request().headers().firstValue("Authorization").isPresent();
-            throw new ChartException(
-                    FailureKind.CREDENTIALS,
+            throw ChartException.denied(
                     why,
-                    sent
-                            ? "check that the release's auth is valid and may read this chart, then retry"
-                            : "check the chart's name and set the release's auth, which is sent only to the server that the manifest names");
+                    response.request().headers().firstValue("Authorization").isPresent());
         }
         if (status >= 500 || status == 408 || status == 429) {
             throw new IOException(why);
@@ -81,17 +66,13 @@ record ChartRequests(Http http, Optional<Secret> login, String version) {
     /** Parses a URL, which may come from a server. */
     static URI url(String text) throws ChartException {
         try {
-            return new URI(text.replace(" ", "%20"));
-        } catch (URISyntaxException e) {
-            throw ChartException.wrong(withoutSecrets(text) + " is not a valid URL: " + e.getReason());
+            return Http.url(text);
+        } catch (IOException e) {
+            throw ChartException.wrong(String.valueOf(e.getMessage()));
         }
     }
 
     static String shown(URI url) {
-        return withoutSecrets(url.toString());
-    }
-
-    static String withoutSecrets(String url) {
-        return url.replaceFirst("\\?.*", "").replaceFirst("//[^/]*@", "//");
+        return Http.withoutSecrets(url.toString());
     }
 }

@@ -100,7 +100,7 @@ public final class Charts {
                 new Failure(
                         kind,
                         "download the chart of Helm release " + release.namespace() + "/" + release.name(),
-                        ChartRequests.withoutSecrets(url),
+                        Http.withoutSecrets(url),
                         String.valueOf(cause.getMessage()),
                         next),
                 cause);

@@ -129,7 +129,7 @@ final class MirrorImagesCommand implements Callable<Integer> {
         var wanted = providers.keeps();
         var copies =
                 copies().filter(copy -> wanted.test(copy.from())).distinct().toList();
-        return dryRun ? plan(copies) : copy(copies, new ImageMirror(insecure));
+        return dryRun ? plan(copies) : copy(copies, new ImageMirror(root.console(), insecure));
     }
 
     private Stream<ImageCopy> copies() {

@@ -110,7 +110,8 @@ public record BundleCreation(ConsoleContext console, ManifestFile file, PackageS
     }
 
     private List<BundleContents.Image> images(List<String> names, BlobDirectory blobs) throws InterruptedException {
-        var download = new ImageDownload(file.manifest().registryConfiguration(), wanted.architectures(), blobs);
+        var download =
+                new ImageDownload(console, file.manifest().registryConfiguration(), wanted.architectures(), blobs);
         var threads = Executors.newFixedThreadPool(IMAGES_AT_ONCE);
         try {
             var images = new ArrayList<BundleContents.Image>();

@@ -2,6 +2,7 @@ package dev.kubeone.client.images;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.manifests.bundle.Blob;
 import dev.kubeone.manifests.bundle.BlobDirectory;
 import dev.kubeone.manifests.bundle.BundleContents;
@@ -9,28 +10,25 @@ import dev.kubeone.manifests.bundle.BundleLayout;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.manifest.RegistryConfiguration;
+import dev.kubeone.workflows.registry.OciManifest;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
-import land.oras.ContainerRef;
-import land.oras.Registry;
-import land.oras.exception.OrasException;
 
 /** Downloads images for a bundle, for some architectures and with their digests preserved. Blobs that are present are skipped. */
 final class ImageDownload {
     private static final JsonMapper JSON = new JsonMapper();
 
+    private final Registries registries;
     private final RegistryConfiguration own;
-    private final ImageMirror mirror;
     private final List<String> architectures;
     private final BlobDirectory blobs;
 
-    ImageDownload(RegistryConfiguration own, List<String> architectures, BlobDirectory blobs) {
+    ImageDownload(ConsoleContext console, RegistryConfiguration own, List<String> architectures, BlobDirectory blobs) {
+        this.registries = new Registries(console);
         this.own = own;
-        this.mirror = new ImageMirror(own.insecureRegistry());
         this.architectures = architectures;
         this.blobs = blobs;
     }
@@ -38,72 +36,59 @@ final class ImageDownload {
     /** @throws OperatorException if the registry fails, or the image has none of the architectures */
     BundleContents.Image image(String name) {
         try {
-            var registry =
-                    mirror.reader(!own.overwriteRegistry().isEmpty() && name.startsWith(own.overwriteRegistry() + "/"));
-            var reference = ContainerRef.parse(name);
-            var digest = ImageMirror.digest(registry, reference, name);
-            if (digest == null) {
-                throw ImageMirror.failure(FailureKind.MANIFEST, name, "image not found", "correct its name or version");
-            }
-            var image = download(name, registry, reference.withDigest(digest));
+            var image = download(
+                    name,
+                    registries.source(name, own.insecureRegistry() && name.startsWith(own.overwriteRegistry() + "/")));
             if (image.blobs().isEmpty()) {
-                throw ImageMirror.failure(
+                throw Registries.failure(
                         FailureKind.MANIFEST,
                         name,
                         "the image has no variant for " + String.join(" or ", architectures),
                         "use another image, or correct packageSources.bundle.architectures");
             }
             return image;
-        } catch (OrasException refused) {
-            throw ImageMirror.failure(refused, name);
-        } catch (IOException | IllegalArgumentException e) {
-            throw ImageMirror.failure(FailureKind.RUNTIME, name, FileFault.why(e), "run the command again to resume");
+        } catch (IOException e) {
+            throw Registries.failure(e, name);
+        } catch (IllegalArgumentException e) {
+            throw Registries.failure(FailureKind.MANIFEST, name, FileFault.why(e), "use another image");
         }
     }
 
-    private BundleContents.Image download(String name, Registry registry, ContainerRef reference) throws IOException {
-        var type = registry.getDescriptor(reference).getMediaType();
-        var root = stored(
-                ImageMirror.INDEXES.contains(type)
-                        ? registry.getIndex(reference).getJson()
-                        : registry.getManifest(reference).getJson(),
-                reference);
+    private BundleContents.Image download(String name, Registries.Source source) throws IOException {
+        var root = blobs.add(source.root().content());
         var variants = new TreeMap<String, List<Blob>>();
         for (var architecture : architectures) {
-            var manifest = ImageMirror.INDEXES.contains(type)
-                    ? variant(registry, reference, root, architecture)
-                    : single(registry, reference, root, architecture);
-            if (manifest.isPresent()) {
-                var all = new LinkedHashSet<>(List.of(root, manifest.get()));
-                var tree = json(manifest.get());
-                all.add(fetched(registry, reference, tree.path("config")));
-                for (var layer : tree.path("layers")) {
-                    all.add(fetched(registry, reference, layer));
+            var all = new LinkedHashSet<>(List.of(root));
+            for (var manifest : manifests(source, architecture)) {
+                all.add(blobs.add(manifest.content()));
+                all.add(fetched(source, manifest.config()));
+                for (var layer : manifest.layers()) {
+                    all.add(fetched(source, layer));
                 }
                 variants.put(architecture, List.copyOf(all));
             }
         }
-        return new BundleContents.Image(name, type, root, variants);
+        return new BundleContents.Image(name, source.root().mediaType(), root, variants);
     }
 
-    /** Selects the manifest that containerd does, which is the first for the architecture's baseline. */
-    private Optional<Blob> variant(Registry registry, ContainerRef reference, Blob index, String architecture)
-            throws IOException {
-        for (var entry : json(index).path("manifests")) {
+    /** containerd imports every manifest for the architecture's baseline, and an index may have several. */
+    private List<OciManifest> manifests(Registries.Source source, String architecture) throws IOException {
+        var root = source.root();
+        if (!root.isIndex()) {
+            var config =
+                    JSON.readTree(blobs.file(fetched(source, root.config())).toFile());
+            return isFor(config, architecture) ? List.of(root) : List.of();
+        }
+        var manifests = new ArrayList<OciManifest>();
+        for (var entry : root.manifests()) {
             var platform = entry.path("platform");
             if (isFor(platform, architecture)
                     && platform.path("variant").asText().matches("|v1|v8")) {
-                var manifest = reference.withDigest(BundleLayout.blobOf(entry).digest());
-                return Optional.of(stored(registry.getManifest(manifest).getJson(), manifest));
+                manifests.add(
+                        source.repository().manifest(BundleLayout.blobOf(entry).digest()));
             }
         }
-        return Optional.empty();
-    }
-
-    private Optional<Blob> single(Registry registry, ContainerRef reference, Blob manifest, String architecture)
-            throws IOException {
-        var config = json(fetched(registry, reference, json(manifest).path("config")));
-        return Optional.of(manifest).filter(any -> isFor(config, architecture));
+        return manifests;
     }
 
     private static boolean isFor(JsonNode platform, String architecture) {
@@ -111,22 +96,9 @@ final class ImageDownload {
                 && platform.path("architecture").asText().equals(architecture);
     }
 
-    private Blob stored(String json, ContainerRef reference) throws IOException {
-        var blob = blobs.add(json.getBytes(StandardCharsets.UTF_8));
-        if (!blob.digest().equals(reference.getDigest())) {
-            throw new IOException(
-                    "the manifest has the digest " + blob.digest() + " instead of " + reference.getDigest());
-        }
-        return blob;
-    }
-
-    private Blob fetched(Registry registry, ContainerRef reference, JsonNode descriptor) throws IOException {
+    private Blob fetched(Registries.Source source, JsonNode descriptor) throws IOException {
         var blob = BundleLayout.blobOf(descriptor);
-        blobs.require(blob, () -> registry.fetchBlob(reference.withDigest(blob.digest())));
+        blobs.require(blob, () -> source.repository().blob(blob.digest()));
         return blob;
-    }
-
-    private JsonNode json(Blob blob) throws IOException {
-        return JSON.readTree(blobs.file(blob).toFile());
     }
 }

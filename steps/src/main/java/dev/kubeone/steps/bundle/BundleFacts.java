@@ -1,10 +1,10 @@
 package dev.kubeone.steps.bundle;
 
 import dev.kubeone.manifests.bundle.BundleContents;
+import dev.kubeone.model.manifest.ImageNames;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.step.ImageNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.kubeone.steps.losses;
 
 import dev.kubeone.model.components.WantedComponents;
+import dev.kubeone.model.manifest.ImageNames;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Loss;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.runtime.ContainerdVersion;
-import dev.kubeone.steps.step.ImageNames;
 import dev.kubeone.steps.step.ImageVersions;
 import java.util.List;
 import java.util.Optional;

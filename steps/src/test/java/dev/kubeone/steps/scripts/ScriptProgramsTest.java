@@ -51,6 +51,8 @@ class ScriptProgramsTest {
         if (family.packages().isPresent()) {
             needed.addAll(HostPrograms.INSTALLABLE);
             needed.add("gpg");
+            // The kubelet's package only recommends it.
+            needed.add("iptables");
         }
 
         assertThat(family.packages()

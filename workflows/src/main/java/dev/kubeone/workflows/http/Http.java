@@ -1,11 +1,13 @@
 package dev.kubeone.workflows.http;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.ProxySelector;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -114,15 +116,42 @@ public final class Http {
      */
     public HttpResponse<byte[]> get(URI url, Map<String, String> headers, Duration limit, int megabytes)
             throws IOException {
+        return follow("GET", url, headers, any -> new LimitedBody(megabytes), limit);
+    }
+
+    /**
+     * Like {@link #get}, for a body of any size. The caller closes that of a response with status 200.
+     *
+     * @param limit for each response, and then for each read
+     */
+    public HttpResponse<InputStream> open(String method, URI url, Map<String, String> headers, Duration limit)
+            throws IOException {
+        return follow(method, url, headers, StreamedBody.handler(limit), limit);
+    }
+
+    /** Sends a request with a body, and expects a response of at most a megabyte. Does not follow redirects. */
+    public HttpResponse<byte[]> send(
+            String method, URI url, Map<String, String> headers, HttpRequest.BodyPublisher body, Duration limit)
+            throws IOException {
+        var request = request(url).method(method, body);
+        headers.forEach(request::header);
+        return send(request, any -> new LimitedBody(1), limit);
+    }
+
+    private <T> HttpResponse<T> follow(
+            String method, URI url, Map<String, String> headers, BodyHandler<T> body, Duration limit)
+            throws IOException {
         var next = url;
         for (var n = 0; n <= MOST_REDIRECTS; n++) {
-            var request = request(next);
+            var request = method.equals("GET")
+                    ? request(next)
+                    : request(next).method(method, HttpRequest.BodyPublishers.noBody());
             for (var header : headers.entrySet()) {
                 if (!header.getKey().equals("Authorization") || sameOrigin(url, next)) {
                     request.header(header.getKey(), header.getValue());
                 }
             }
-            var response = send(request, any -> new LimitedBody(megabytes), limit);
+            var response = send(request, body, limit);
             var location = response.headers().firstValue("Location");
             if (!REDIRECTS.contains(response.statusCode()) || location.isEmpty()) {
                 return response;
@@ -139,8 +168,22 @@ public final class Http {
         return HttpRequest.newBuilder(url);
     }
 
-    /** Errors omit the target, which often contains a signature. */
-    private static URI redirected(URI from, String location) throws IOException {
+    /** Parses a URL, which may come from a server. */
+    public static URI url(String text) throws IOException {
+        try {
+            return new URI(text.replace(" ", "%20"));
+        } catch (URISyntaxException e) {
+            throw new IOException(withoutSecrets(text) + " is not a valid URL: " + e.getReason());
+        }
+    }
+
+    /** Removes the user, the password and the query from a URL. */
+    public static String withoutSecrets(String url) {
+        return url.replaceFirst("\\?.*", "").replaceFirst("//[^/]*@", "//");
+    }
+
+    /** Resolves a {@code Location} header. Errors omit the target, which often contains a signature. */
+    public static URI redirected(URI from, String location) throws IOException {
         URI to;
         try {
             to = from.resolve(location);
@@ -230,15 +273,6 @@ public final class Http {
     /** The {@code Proxy-Authorization} header for a library that builds its own {@link HttpClient}. */
     public Optional<String> proxyAuthorization(URI url) throws HttpSettingsException {
         return proxies.of(url).flatMap(Proxies.Server::authorization);
-    }
-
-    /**
-     * Makes these settings the JVM's defaults, for a library that accepts none. Proxy credentials are not included. Do not
-     * call this in a process that connects to Temporal, because gRPC would use the proxy too.
-     */
-    public void makeDefault() throws IOException {
-        SSLContext.setDefault(tls().context());
-        ProxySelector.setDefault(proxies);
     }
 
     /** @param sockets of the context; connections are reused only with the same instance */

@@ -40,6 +40,19 @@ class HttpTest {
     }
 
     @Test
+    void aDownloadThatStallsFails() throws IOException {
+        var url = serve(exchange -> {
+            exchange.sendResponseHeaders(200, 2);
+            exchange.getResponseBody().write(1);
+            exchange.getResponseBody().flush();
+        });
+
+        try (var body = http.open("GET", url, Map.of(), Duration.ofSeconds(5)).body()) {
+            assertThatThrownBy(body::readAllBytes).hasMessage("no data within 5 s");
+        }
+    }
+
+    @Test
     void credentialsFollowRedirectsOnlyWithinTheirOrigin() throws IOException {
         var seen = new CopyOnWriteArrayList<String>();
         Function<Map<String, String>, HttpHandler> redirecting = targets -> exchange -> {

@@ -1,4 +1,4 @@
-package dev.kubeone.steps.step;
+package dev.kubeone.model.manifest;
 
 /** Reads the names of images. */
 public final class ImageNames {

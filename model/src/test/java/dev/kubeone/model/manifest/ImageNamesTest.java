@@ -1,4 +1,4 @@
-package dev.kubeone.steps.step;
+package dev.kubeone.model.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -33,6 +33,7 @@ final class HostModel {
     private final TreeSet<String> held = new TreeSet<>();
     private final TreeSet<String> active = new TreeSet<>();
     private final TreeSet<String> enabled = new TreeSet<>();
+    private final BundleStock stock = new BundleStock();
     private boolean swap = true;
     private String containerd = "";
     private String kubelet = "";
@@ -75,6 +76,7 @@ final class HostModel {
         return List.of(
                 files,
                 customFiles,
+                stock,
                 sysctl,
                 modules,
                 held,
@@ -190,6 +192,10 @@ final class HostModel {
         return customFiles;
     }
 
+    BundleStock stock() {
+        return stock;
+    }
+
     void moveKubeconfigs(LedgerEntry entry) {
         movedTo = entry.variable("SERVER");
     }
@@ -279,6 +285,7 @@ final class HostModel {
                 .toList();
         resetNode(entry);
         customFiles.clear();
+        stock.clear();
         owner = "";
         enabled.clear();
         active.clear();

@@ -347,6 +347,9 @@ record JobModel(
                         JobPreconditions::noObstacle,
                         environment -> List.of("kubeone: changed " + environment.get("OBSOLETE_FILES") + " removed"),
                         HostModel::removeFiles));
+        BY_NAME.put("PushPackages", onStock(JobPreconditions::noObstacle, BundleStock::pushPackages));
+        BY_NAME.put("PushImages", onStock(JobPreconditions::noContainerd, BundleStock::pushImages));
+        BY_NAME.put("PruneBundle", onStock(JobPreconditions::noContainerd, BundleStock::prune));
         BY_NAME.put("ProtectEtcd", unmodeled(35, "etcd configured"));
         BY_NAME.put("DefragmentMember", unmodeled(2, "etcd defragmented"));
         BY_NAME.put("KubeadmUpgradeApply", kubeadmUpgrade(Duration.ofSeconds(75), JobPreconditions::cannotUpgrade));
@@ -367,6 +370,15 @@ record JobModel(
                 JobPreconditions::noObstacle,
                 environment -> List.of("kubeone: changed " + change),
                 NOTHING);
+    }
+
+    private static JobModel onStock(
+            Function<JobPreconditions, Optional<String>> obstacle, BiConsumer<BundleStock, LedgerEntry> effect) {
+        return new JobModel(
+                Duration.ofSeconds(5),
+                obstacle,
+                environment -> List.of("kubeone: changed the host's part of the bundle"),
+                (host, entry) -> effect.accept(host.stock(), entry));
     }
 
     private static JobModel kubeadmUpgrade(Duration duration, Function<JobPreconditions, Optional<String>> obstacle) {

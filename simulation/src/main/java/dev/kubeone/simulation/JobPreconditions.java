@@ -17,11 +17,16 @@ record JobPreconditions(
         return Optional.empty();
     }
 
+    Optional<String> noContainerd() {
+        return model.active().contains("containerd")
+                ? Optional.empty()
+                : failed("containerd is not running", "check its log: journalctl -u containerd");
+    }
+
     Optional<String> cannotPull() {
-        if (!model.active().contains("containerd")) {
-            return failed("containerd is not running", "check its log: journalctl -u containerd");
-        }
-        return model.kubeadm().isEmpty() ? Optional.of("kubeadm: command not found") : Optional.empty();
+        return noContainerd()
+                .or(() -> Optional.of("kubeadm: command not found")
+                        .filter(any -> model.kubeadm().isEmpty()));
     }
 
     Optional<String> cannotInitialise() {

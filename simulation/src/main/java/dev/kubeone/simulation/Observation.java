@@ -1,5 +1,6 @@
 package dev.kubeone.simulation;
 
+import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.steps.firewall.FreePorts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ final class Observation {
             if (digest != null) {
                 say("file." + path, digest);
             }
+        }
+        if (!model.stock().isEmpty()) {
+            say("file." + BundleStock.MARKER, Sha256.hex(""));
         }
         model.customFiles().forEach((path, id) -> {
             say("check.files", "written\t" + path + "\t" + id);

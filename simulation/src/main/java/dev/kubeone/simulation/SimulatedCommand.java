@@ -46,6 +46,9 @@ final class SimulatedCommand {
                                 ? SimulatedKeys.output(command.environment().getOrDefault("FILES", ""))
                                 : "");
             case "list-updates" -> updates();
+            case "read-bundle-stock" ->
+                success(host.model().stock().report(host.model().active().contains("containerd")));
+            case "receive-blobs" -> success("");
             case "host-logs" -> success("missing kubelet.log a simulated host has no journal\n");
             case "host-health" -> health();
             case "etcd-state", "control-plane-state" -> etcdState();

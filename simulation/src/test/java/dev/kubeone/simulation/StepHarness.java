@@ -117,6 +117,10 @@ final class StepHarness {
                 .toList();
     }
 
+    ClusterModel cluster(String name) {
+        return world.cluster(name);
+    }
+
     /** Returns the names of all verified steps. */
     Set<String> proven() {
         return proven;

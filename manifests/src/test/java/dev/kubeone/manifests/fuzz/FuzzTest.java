@@ -2,7 +2,7 @@ package dev.kubeone.manifests.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.manifests.generated.Seeds;
+import dev.kubeone.testing.Seeds;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;

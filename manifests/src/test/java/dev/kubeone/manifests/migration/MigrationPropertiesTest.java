@@ -3,8 +3,8 @@ package dev.kubeone.manifests.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.generated.GeneratedManifests;
-import dev.kubeone.manifests.generated.Seeds;
 import dev.kubeone.manifests.schema.YamlPath;
+import dev.kubeone.testing.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

@@ -10,9 +10,9 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.fields.ClusterDefaults;
 import dev.kubeone.manifests.generated.GeneratedManifests;
-import dev.kubeone.manifests.generated.Seeds;
 import dev.kubeone.manifests.writing.ManifestWriter;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.testing.Seeds;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

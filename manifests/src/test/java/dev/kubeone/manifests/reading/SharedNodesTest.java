@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.generated.GeneratedManifests;
-import dev.kubeone.manifests.generated.Seeds;
 import dev.kubeone.manifests.generated.SharedNodes;
 import dev.kubeone.manifests.migration.ManifestVersion;
 import dev.kubeone.manifests.migration.Migrated;
@@ -17,6 +16,7 @@ import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.manifests.terraform.TerraformFile;
+import dev.kubeone.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -32,18 +32,22 @@ public final class BundleGuards {
 
     public static Stream<Guard> all() {
         return Stream.of(
-                new OfBundle("BundleIntact", (view, facts) -> facts.problem()),
+                new BundleIntact(),
                 new OfBundle("BundleComplete", BundleGuards::incomplete),
                 new OfBundle("BundlePullPolicy", (view, facts) -> alwaysPulled(view.manifest(), facts.needed())),
                 new OfBundle("BundleMachines", (view, facts) -> machines(view.manifest())),
                 HostGuard.of(
-                        "BundleFitsHost",
-                        (view, host) -> view.inspected(BundleFacts.class)
-                                .map(facts -> facts.unknown().get(host.name()))
-                                .or(() -> HostShare.of(view, host).flatMap(BundleGuards::misfit))),
+                                "BundleFitsHost",
+                                (view, host) -> view.inspected(BundleFacts.class)
+                                        .map(facts -> facts.unknown().get(host.name()))
+                                        .or(() -> HostShare.of(view, host).flatMap(BundleGuards::misfit)))
+                        .exceptStandIns(),
                 HostGuard.of(
-                        "BundleDistributionPackages", (view, host) -> withStock(view, host, BundleGuards::unavailable)),
-                HostGuard.of("BundleDisk", (view, host) -> withStock(view, host, BundleGuards::space)));
+                                "BundleDistributionPackages",
+                                (view, host) -> withStock(view, host, BundleGuards::unavailable))
+                        .exceptStandIns(),
+                HostGuard.of("BundleDisk", (view, host) -> withStock(view, host, BundleGuards::space))
+                        .exceptStandIns());
     }
 
     /** Returns the problems that need no host to be found, and that are best known before a bundle is carried to its site. */

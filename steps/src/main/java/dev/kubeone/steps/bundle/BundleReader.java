@@ -11,10 +11,13 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.step.Parallel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Verifies the manifest's bundle and reads what each host has of it. Without a bundle, only hosts that once had one are read. */
 public record BundleReader(Hosts hosts) {
@@ -32,12 +35,22 @@ public record BundleReader(Hosts hosts) {
         try {
             bundle = BundleFile.pinned(named.file(), named.digest()).verified();
         } catch (OperatorException e) {
-            return view.inspecting(new BundleFacts(
+            var marked = Files.exists(Path.of(named.file())) ? view : view.inspecting(new Absent());
+            return marked.inspecting(new BundleFacts(
                     Problem.of(e.failure().why(), e.failure().next()), BundleFacts.NO_IMAGES, Map.of(), Map.of()));
         }
         var needed = NeededImages.of(
                 view.desired(), release -> bundle.contents().chart(release).map(chart -> bundle.bytes(chart.blob())));
-        return withStocks(view.inspecting(bundle.contents()), view.hosts(), needed);
+        return withStocks(view.inspecting(bundle.contents()), hostsOf(view), needed);
+    }
+
+    /** The bundle's file is not on this machine. */
+    record Absent() {}
+
+    /** Returns the hosts of the manifest and those that leave. */
+    static List<HostView> hostsOf(ClusterView view) {
+        return Stream.concat(view.staying().hosts().stream(), view.leaving().stream())
+                .toList();
     }
 
     private record Reading(String host, Optional<HostStock> stock, Optional<Problem> problem) {}

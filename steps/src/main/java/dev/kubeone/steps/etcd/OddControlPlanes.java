@@ -8,7 +8,7 @@ import java.util.List;
 public final class OddControlPlanes implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
-        var count = view.without(view.standIns()).controlPlanes().size();
+        var count = view.staying().controlPlanes().size();
         return count % 2 == 1
                 ? List.of()
                 : List.of(count + " control planes tolerate no more failures than " + (count - 1)

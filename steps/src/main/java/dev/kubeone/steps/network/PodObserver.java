@@ -3,6 +3,8 @@ package dev.kubeone.steps.network;
 import static dev.kubeone.steps.etcd.EtcdCheck.ETCD;
 import static dev.kubeone.steps.kubelet.KubeletCheck.KUBELET;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.catalog.releases.KubernetesVersion;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Hosts;
@@ -73,10 +75,7 @@ public final class PodObserver {
         if (usable.isEmpty() || alarm) {
             return List.of();
         }
-        try (var probes = api.probes()
-                .startOn(
-                        usable,
-                        request.manifest().containerRuntime().containerd().sandboxImage())) {
+        try (var probes = api.probes().startOn(usable, image(request.manifest(), nodes))) {
             if (!probes.refusal().isEmpty()) {
                 return List.of(new Symptom(
                         Finding.PROBE,
@@ -98,6 +97,24 @@ public final class PodObserver {
                                     + e.failure().why(),
                             "check that the API servers and etcd accept writes; their logs are under /var/log/pods on the control planes"));
         }
+    }
+
+    /** Offline hosts get the pause image of a new release only from the upgrade that is being planned. */
+    public static String image(KubeOneCluster manifest, List<NodeFacts> nodes) {
+        var wanted = manifest.containerRuntime().containerd().sandboxImage();
+        var releases = KubernetesReleases.bundled();
+        var registry = manifest.registryConfiguration().overwriteRegistry();
+        if (!manifest.packageSources().bundled()
+                || !wanted.equals(releases.pauseImage(manifest.versions().kubernetes(), registry))) {
+            return wanted;
+        }
+        return nodes.stream()
+                .flatMap(node -> KubernetesVersion.parse(node.kubeletVersion()).stream())
+                .min(Comparator.naturalOrder())
+                .map(KubernetesVersion::toString)
+                .filter(version -> releases.of(version).isPresent())
+                .map(version -> releases.pauseImage(version, registry))
+                .orElse(wanted);
     }
 
     private List<Fault> network(ClusterApi api, ProbeSet probes, ApiRequest request) {

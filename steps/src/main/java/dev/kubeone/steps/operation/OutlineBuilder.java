@@ -2,6 +2,7 @@ package dev.kubeone.steps.operation;
 
 import dev.kubeone.model.plan.BatchPolicy;
 import dev.kubeone.model.plan.BatchStages;
+import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.Lane;
 import dev.kubeone.model.plan.Part;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -87,6 +89,11 @@ public final class OutlineBuilder {
     /** Records a problem that the plan does not fix. */
     public void found(Finding finding) {
         draft.findings.add(finding);
+    }
+
+    /** Whether drift of one of these kinds remains, as far as the earlier phases have found. */
+    public boolean reportsAny(Set<DriftKind> kinds) {
+        return draft.findings.stream().anyMatch(finding -> kinds.contains(finding.kind()));
     }
 
     /** Records a step that is up to date. */

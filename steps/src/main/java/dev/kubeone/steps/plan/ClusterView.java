@@ -205,6 +205,11 @@ public final class ClusterView {
                         .toList();
     }
 
+    /** Returns a copy without the {@link #standIns}, for whatever installs something or outlasts the removals. */
+    public ClusterView staying() {
+        return without(standIns());
+    }
+
     /** Whether a control plane of the manifest is a node, even if this view excludes it. */
     public boolean hasOwnControlPlane() {
         return manifest().controlPlane().hosts().stream()

@@ -36,12 +36,12 @@ public abstract class HostGuard implements Guard {
 
             @Override
             public List<Blocker> blockers(ClusterView view) {
-                return own.blockers(view.without(view.standIns()));
+                return own.blockers(view.staying());
             }
 
             @Override
             public List<String> warnings(ClusterView view) {
-                return own.warnings(view.without(view.standIns()));
+                return own.warnings(view.staying());
             }
         };
     }

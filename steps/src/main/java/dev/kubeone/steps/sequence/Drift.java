@@ -172,12 +172,13 @@ public final class Drift {
         }
     }
 
-    /** Returns the step if the run fixes this kind of drift; otherwise records a finding. */
+    /** Returns the step if the run fixes this kind of drift or has planned it already; otherwise records a finding. */
     private Optional<PlannedStep> fix(DriftKind kind, Optional<PlannedStep> needed, String host, String title) {
         if (needed.isEmpty()) {
             outline.kept(host, title);
-        } else if (!view.fixes(kind)
-                || !view.options(AddonScope.class).includes(needed.get().subject())) {
+        } else if (!outline.contains(needed.get())
+                && (!view.fixes(kind)
+                        || !view.options(AddonScope.class).includes(needed.get().subject()))) {
             outline.found(finding(kind, needed.get()));
             return Optional.empty();
         }

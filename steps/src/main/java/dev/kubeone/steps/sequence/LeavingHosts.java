@@ -35,7 +35,7 @@ public final class LeavingHosts {
         var unlisted = view.unlisted().nodes().stream()
                 .filter(node -> node.controlPlane() && !gone.contains(node.name()) && mayBeMember(view, node.name()))
                 .count();
-        return view.without(view.standIns()).controlPlanes().size() + (int) unlisted;
+        return view.staying().controlPlanes().size() + (int) unlisted;
     }
 
     /** An earlier run may have reset this control plane host or removed its member without deleting its Node. */

@@ -3,6 +3,7 @@ package dev.kubeone.steps.bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.os.OsCatalog;
+import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.bundle.Blob;
 import dev.kubeone.manifests.bundle.BundleContents;
 import dev.kubeone.manifests.reading.ManifestReader;
@@ -10,6 +11,8 @@ import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.manifest.Addons;
+import dev.kubeone.model.manifest.ContainerRuntime;
+import dev.kubeone.model.manifest.Containerd;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -20,14 +23,18 @@ import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.record.Requester;
+import dev.kubeone.model.tracking.KnownCluster;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.PackedAddons;
 import dev.kubeone.steps.UpgradeExample;
+import dev.kubeone.steps.network.PodObserver;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.planner.Planner;
+import dev.kubeone.steps.record.Standing;
 import dev.kubeone.steps.restore.EncryptionChoice;
 import dev.kubeone.steps.restore.Identity;
 import dev.kubeone.steps.restore.Lineage;
@@ -277,6 +284,39 @@ class BundlePlanTest {
                 .contains(
                         "is for Kubernetes " + bundled + ", but the run needs " + absent,
                         "bundle create --from " + running);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"APPLY, true, false", "RECONCILE, false, false", "APPLY, false, true"})
+    void onlyARunThatMayChangeSomethingNeedsTheBundlesFile(RunKind kind, boolean planOnly, boolean blocked) {
+        running(TARGET);
+        var standing =
+                new Standing(kind, new Requester("1", "ana", planOnly, false), "", KnownCluster.NONE, false, "", false);
+        var desired = new DesiredCluster(manifest, Example.COMPONENTS, files, RunOptions.NONE);
+        var view = new BundleReader(null)
+                .addedTo(ClusterView.of(desired, facts, OsCatalog.shipped()).inspecting(standing));
+
+        var plan = Planner.plan(kind, view);
+
+        assertThat(plan.blockers()).hasSize(blocked ? 1 : 0);
+        assertThat(plan.warnings()
+                        .toString()
+                        .contains("not compared with the bundle, because /demo.bundle does not exist"))
+                .isEqualTo(!blocked);
+    }
+
+    @Test
+    void theProbeBeforeAnUpgradeUsesThePauseImageThatTheHostsHave() {
+        running("1.34.4");
+        var releases = KubernetesReleases.bundled();
+        var containerd = new Containerd(Map.of(), false, releases.pauseImage(TARGET));
+        var wanted = manifest.toBuilder()
+                .containerRuntime(new ContainerRuntime(containerd))
+                .build();
+
+        assertThat(PodObserver.image(wanted, facts.api().nodes()))
+                .isEqualTo(releases.pauseImage("1.34.4"))
+                .isNotEqualTo(containerd.sandboxImage());
     }
 
     @Test

@@ -45,6 +45,7 @@ final class ApplyPhases {
                 JoiningHosts.checkJoined(),
                 ComponentChecks.checkDeployed(),
                 HostRemoval.removeHosts(),
+                Phase.viewing("leave out the hosts that have left", ClusterView::staying),
                 AfterOutage.awaitWorkloads(ApplyPhases::outage),
                 BundlePhases.pruneBundle(),
                 reportFindings());

@@ -1,4 +1,4 @@
-package dev.kubeone.manifests.generated;
+package dev.kubeone.testing;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 

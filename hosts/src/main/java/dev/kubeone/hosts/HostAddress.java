@@ -56,6 +56,21 @@ public record HostAddress(
                 "");
     }
 
+    public HostAddress withoutSudoPassword() {
+        return new HostAddress(
+                name,
+                host,
+                port,
+                user,
+                privateKeyFile,
+                passphrase,
+                certificateFile,
+                hostPublicKey,
+                agentSocket,
+                bastion,
+                "");
+    }
+
     /** Whether this is the machine that the worker runs on, which is used without SSH. */
     public boolean local() {
         return port == 0;

@@ -70,6 +70,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -78,6 +79,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
 
 /** Constructs and connects all components of the worker. */
 final class Wiring implements AutoCloseable {
@@ -308,7 +310,10 @@ final class Wiring implements AutoCloseable {
 
     private static World real(WorkerConfig config, Secrets secrets) {
         var strict = SshOptions.withKnownHosts(config.knownHosts()).with(new ManifestKeyAccess(secrets));
-        var ssh = new SshHosts(config.acceptNewHostKeys() ? strict.acceptingNewHostKeys() : strict);
+        // Temporal sets this key of the logging context during an activity.
+        var ssh = new SshHosts(
+                config.acceptNewHostKeys() ? strict.acceptingNewHostKeys() : strict,
+                () -> Objects.requireNonNullElse(MDC.get("RunId"), ""));
         var hosts = new LocalHosts(ssh, config.offersOwnMachine());
         return new World(hosts, new TunnelledApis(hosts), ssh.firstContact());
     }

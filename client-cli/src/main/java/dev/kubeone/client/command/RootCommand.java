@@ -57,7 +57,7 @@ public final class RootCommand implements Runnable {
     /** The name of the executable. */
     public static final String NAME = "kubeone-client";
 
-    private static final String ASK_SUDO_PASSWORD = "--ask-sudo-password";
+    private static final String ASK_SUDO_PASSWORD = CommandHints.ASK_SUDO_PASSWORD;
 
     private final Dialect dialect;
     private final ConsoleContext console;

@@ -4,6 +4,7 @@ import dev.kubeone.model.run.LeftBehind;
 import dev.kubeone.workflows.contract.StartCommand;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,7 +25,24 @@ public record CommandHints(StartCommand command, List<String> server, Path direc
     private static final Pattern SAME_ROLLOUT = Pattern.compile("kubeone-client fleet \\w+ -f FILE");
 
     /** The program's name before a command, except one that manages local mode. */
-    private static final Pattern PROGRAM = Pattern.compile("(?<![\\w/])kubeone-client (?!local\\b)(?=[a-z])");
+    private static final Pattern PROGRAM = Pattern.compile("(?<![\\w/])kubeone-client (?!local\\b)(?=([a-z][a-z-]*))");
+
+    public static final String ASK_SUDO_PASSWORD = "--ask-sudo-password";
+
+    /** These act on a run, which has its password, or on the server. */
+    private static final Set<String> WITHOUT_LOGIN = Set.of(
+            "approve",
+            "cancel",
+            "force",
+            "history",
+            "list",
+            "pause",
+            "resume",
+            "retry",
+            "schedule",
+            "set",
+            "skip",
+            "watch");
 
     /** The commands that messages suggest and that read a manifest. */
     public static final List<String> COMMANDS = List.of(
@@ -75,7 +93,15 @@ public record CommandHints(StartCommand command, List<String> server, Path direc
     private String onServer(String line) {
         return server.isEmpty()
                 ? line
-                : PROGRAM.matcher(line).replaceAll("$0" + Matcher.quoteReplacement(joined(server)) + " ");
+                : PROGRAM.matcher(line)
+                        .replaceAll(program -> Matcher.quoteReplacement(program.group() + flagsFor(program.group(1))));
+    }
+
+    private String flagsFor(String command) {
+        return server.stream()
+                .filter(flag -> !flag.equals(ASK_SUDO_PASSWORD) || !WITHOUT_LOGIN.contains(command))
+                .map(flag -> joined(List.of(flag)) + " ")
+                .collect(Collectors.joining());
     }
 
     /** A memo is not signed, so its words must not be able to control the shell or the terminal. */

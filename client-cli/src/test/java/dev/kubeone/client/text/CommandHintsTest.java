@@ -47,6 +47,13 @@ class CommandHintsTest {
     }
 
     @Test
+    void onlyCommandsThatLogInToHostsAskForThePasswordAgain() {
+        assertThat(hints(List.of("--ask-sudo-password"))
+                        .complete("kubeone-client drift demo, kubeone-client retry demo"))
+                .isEqualTo("kubeone-client --ask-sudo-password drift demo, kubeone-client retry demo");
+    }
+
+    @Test
     void aManifestInAnotherDirectoryKeepsItsPath() {
         assertThat(hints(List.of(), "-m", "/hereafter/kubeone.yaml").complete("kubeone-client apply"))
                 .isEqualTo("kubeone-client apply -m /hereafter/kubeone.yaml");

@@ -11,6 +11,7 @@ import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
+import net.schmizz.sshj.connection.channel.direct.Signal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,6 +118,11 @@ final class ExecChannel implements Shell.Channel {
             return 128 + 9;
         }
         throw new SSHException("the host returned no exit status");
+    }
+
+    @Override
+    public void kill() throws IOException {
+        command.signal(Signal.KILL);
     }
 
     /** Closes the channel without waiting for the host to acknowledge. */

@@ -63,6 +63,11 @@ record LocalShell(HostAddress address) implements Shell {
             }
         }
 
+        @Override
+        public void kill() {
+            process.toHandle().destroyForcibly();
+        }
+
         /** Like a closed SSH channel, sends no signal: a command has a timeout, and a job's runner exits at EOF. */
         @Override
         public void close() {

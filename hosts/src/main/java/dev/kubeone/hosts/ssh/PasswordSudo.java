@@ -7,14 +7,11 @@ import dev.kubeone.hosts.Secret;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Starts command lines with a sudo that may require a password. The password is written to sudo's standard input, and only after
@@ -25,12 +22,9 @@ final class PasswordSudo implements Shell {
     private static final String PROMPT = "kubeone-sudo-prompt";
     private static final String GRANTED = "kubeone-sudo-granted";
 
-    /** With -k, sudo neither uses nor leaves cached credentials. */
+    /** With -k, sudo neither uses nor leaves cached credentials. A denial quotes this line, so the marker is in two parts. */
     private static final String SUDO =
-            "sudo -S -k -p " + PROMPT + " -- bash -c 'printf " + GRANTED + " >&2; exec \"$@\"' kubeone ";
-
-    /** By default, pam_faillock counts the failures of this period. */
-    private static final Duration REMEMBERED = Duration.ofMinutes(15);
+            "sudo -S -k -p " + PROMPT + " -- bash -c 'printf %s kubeone-sudo -granted >&2; exec \"$@\"' kubeone ";
 
     private static final int LIMIT_SECONDS = 60;
     private static final int LONGEST_OUTPUT = 64 * 1024;
@@ -39,14 +33,13 @@ final class PasswordSudo implements Shell {
     private final HostAddress at;
     private final KeyAccess access;
     private final Executor threads;
-    private @Nullable Rejection rejection;
+    private final SudoTrials trials;
 
-    private record Rejection(Secret password, Instant until) {}
-
-    PasswordSudo(Shell shell, KeyAccess access, Executor threads) {
+    PasswordSudo(Shell shell, HostAddress at, KeyAccess access, SudoTrials trials, Executor threads) {
         this.shell = shell;
-        this.at = shell.address();
+        this.at = at;
         this.access = access;
+        this.trials = trials;
         this.threads = threads;
     }
 
@@ -63,20 +56,30 @@ final class PasswordSudo implements Shell {
         return authenticated(SUDO + commandLine.substring(RemoteBash.SUDO.length()));
     }
 
-    /** Commands start one at a time, so that only the first one tries a wrong password. */
-    private synchronized Channel authenticated(String commandLine) {
+    private Channel authenticated(String commandLine) {
         var password = LoginSecret.SUDO_PASSWORD.resolve(at, at.sudoPassword(), access);
         if (password.reveal().matches("(?s).*[\r\n].*")) {
             throw LoginSecret.SUDO_PASSWORD.failure(at, "the sudo password has more than one line", null);
         }
-        if (rejection != null
-                && rejection.password().reveal().equals(password.reveal())
-                && Instant.now().isBefore(rejection.until())) {
-            throw rejected();
+        var trial = trials.of(at, password);
+        if (trial.isSafe(at)) {
+            return attempt(commandLine, password, trial);
         }
+        // Connects, so that the other hosts do not wait for that, and a host that is down or has changed reports its
+        // own error.
+        shell.open("true").close();
+        return trial.alone(at, () -> {
+            trial.rejectedBy(at).ifPresent(host -> {
+                throw rejected(host);
+            });
+            return attempt(commandLine, password, trial);
+        });
+    }
+
+    private Channel attempt(String commandLine, Secret password, SudoTrials.Trial trial) {
         var channel = shell.open(commandLine);
         try {
-            authenticate(channel, password);
+            authenticate(channel, password, trial);
             return channel;
         } catch (IOException e) {
             channel.close();
@@ -87,16 +90,21 @@ final class PasswordSudo implements Shell {
         }
     }
 
-    private void authenticate(Channel channel, Secret password) throws IOException {
+    private void authenticate(Channel channel, Secret password, SudoTrials.Trial trial) throws IOException {
         var output = untilMarker(channel);
-        if (output.endsWith(PROMPT)) {
+        var prompted = output.endsWith(PROMPT);
+        if (prompted) {
             channel.stdin().write((password.reveal() + "\n").getBytes(StandardCharsets.UTF_8));
             channel.stdin().flush();
             output = untilMarker(channel);
             // With passwd_tries=1, sudo exits instead of prompting again.
             if (output.endsWith(PROMPT) || output.matches("(?is).*incorrect (password|authentication).*")) {
-                rejection = new Rejection(password, Instant.now().plus(REMEMBERED));
-                throw rejected();
+                trial.rejected(at);
+                if (output.endsWith(PROMPT)) {
+                    // pam_faillock would count a prompt that gets no answer as a second failure.
+                    channel.kill();
+                }
+                throw rejected(at);
             }
         }
         if (!output.endsWith(GRANTED)) {
@@ -104,6 +112,7 @@ final class PasswordSudo implements Shell {
             channel.exitCode();
             throw RemoteBash.notRoot(at, output);
         }
+        trial.granted(at, prompted);
     }
 
     /** Returns standard error up to the next marker or to its end. */
@@ -143,14 +152,15 @@ final class PasswordSudo implements Shell {
         return text.indexOf(marker, text.length() - marker.length()) >= 0;
     }
 
-    private HostException rejected() {
+    private HostException rejected(HostAddress by) {
         return Failures.of(
                 HostException.Kind.NO_SUDO,
                 at,
-                "On " + Failures.where(at) + ", sudo rejected the password of " + at.user()
-                        + LoginSecret.location(at.sudoPassword()) + ".",
-                "Correct the password. To keep the account from being locked, the worker does not repeat a rejected one for "
-                        + REMEMBERED.toMinutes() + " minutes.",
+                "On " + Failures.where(by) + ", sudo rejected the password of " + at.user()
+                        + LoginSecret.location(at.sudoPassword())
+                        + (by.name().equals(at.name()) ? "." : ", so it was not tried on this host."),
+                "Correct the password; more wrong attempts may lock the account. If it is locked, run as root on "
+                        + by.name() + ": faillock --reset --user " + at.user(),
                 null);
     }
 }

@@ -25,6 +25,9 @@ interface Shell {
         /** Call this after both streams reach EOF. The code is 128 or higher if a signal killed the command. */
         int exitCode() throws IOException;
 
+        /** Sends SIGKILL, which a host may ignore. */
+        void kill() throws IOException;
+
         @Override
         void close();
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /** The SSH implementation of {@link Hosts}, with one shared connection per address. */
 public final class SshHosts implements Hosts {
@@ -24,7 +25,7 @@ public final class SshHosts implements Hosts {
     private final Map<HostAddress, SshConnection> connections = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newCachedThreadPool(daemons("ssh-hosts-"));
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Map<HostAddress, Shell> withPassword = new ConcurrentHashMap<>();
+    private final SudoTrials trials;
     private final KeyAccess access;
     private final HostKeys keys;
     private final SshDialer dialer;
@@ -33,11 +34,17 @@ public final class SshHosts implements Hosts {
 
     /** Creates a pool that closes connections after five idle minutes. */
     public SshHosts(SshOptions options) {
-        this(options, IDLE, LOOKS);
+        this(options, () -> "");
+    }
+
+    /** @param run identifies the run for which the calling thread works; a rejected sudo password is remembered only for that */
+    public SshHosts(SshOptions options, Supplier<String> run) {
+        this(options, run, IDLE, LOOKS);
     }
 
     /** @param every the interval between checks for idle connections */
-    SshHosts(SshOptions options, Duration idle, Duration every) {
+    SshHosts(SshOptions options, Supplier<String> run, Duration idle, Duration every) {
+        trials = new SudoTrials(run);
         access = options.keys();
         keys = new HostKeys(options);
         dialer = new SshDialer(options, keys, address -> connection(address).carryingOthers());
@@ -54,7 +61,7 @@ public final class SshHosts implements Hosts {
         var connection = connection(address);
         var shell = address.sudoPassword().isEmpty()
                 ? connection
-                : withPassword.computeIfAbsent(address, at -> new PasswordSudo(connection, access, threads));
+                : new PasswordSudo(connection, address, access, trials, threads);
         return new SshSession(connection, shell, threads, closed);
     }
 
@@ -68,7 +75,9 @@ public final class SshHosts implements Hosts {
     }
 
     SshConnection connection(HostAddress address) {
-        return connections.computeIfAbsent(address, at -> new SshConnection(at, dialer, threads, closed));
+        // A sealed password differs for every command.
+        return connections.computeIfAbsent(
+                address.withoutSudoPassword(), at -> new SshConnection(at, dialer, threads, closed));
     }
 
     @Override

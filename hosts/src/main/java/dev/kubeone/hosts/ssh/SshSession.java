@@ -32,7 +32,7 @@ final class SshSession implements HostSession {
 
     @Override
     public HostAddress address() {
-        return connection.address();
+        return shell.address();
     }
 
     @Override

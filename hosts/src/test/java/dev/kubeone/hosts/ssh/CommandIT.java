@@ -51,7 +51,8 @@ class CommandIT extends SshTestBase {
 
     @Test
     void disconnectsWhenIdleAndReconnectsOnDemand() throws Exception {
-        try (var quick = new SshHosts(strict().acceptingNewHostKeys(), Duration.ofMillis(300), Duration.ofMillis(50))) {
+        try (var quick = new SshHosts(
+                strict().acceptingNewHostKeys(), () -> "", Duration.ofMillis(300), Duration.ofMillis(50))) {
             assertThat(run(quick, server.address(), "sleep 2; echo one").stdout())
                     .as("what runs is not idle")
                     .isEqualTo("one\n");

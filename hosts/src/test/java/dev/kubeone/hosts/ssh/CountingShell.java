@@ -39,6 +39,11 @@ record CountingShell(Shell real, AtomicInteger roundTrips) implements Shell {
         }
 
         @Override
+        public void kill() throws IOException {
+            real.kill();
+        }
+
+        @Override
         public void close() {
             real.close();
         }

@@ -13,11 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,10 +33,11 @@ class PasswordSudoTest {
             #!/bin/bash
             prompt=$4
             shift 5
+            if [[ -e denied ]]; then echo "Sorry, user op is not allowed to execute '$*' as root on cp-1." >&2; exit 1; fi
             if [[ -e nopasswd ]]; then exec "$@"; fi
             for _ in 1 2 3; do
               printf %s "$prompt" >&2
-              IFS= read -r line || exit 1
+              IFS= read -r line || { echo unanswered >>attempts; exit 1; }
               echo "$line" >>attempts
               if [[ $line == "$(<expected)" ]]; then exec "$@"; fi
               echo 'Sorry, try again.' >&2
@@ -48,16 +50,20 @@ class PasswordSudoTest {
     @TempDir
     Path directory;
 
-    private Shell shell;
+    private final AtomicReference<String> run = new AtomicReference<>("first");
+    private final SudoTrials trials = new SudoTrials(run::get);
 
     @BeforeEach
     void installSudo() throws IOException {
         Files.setPosixFilePermissions(
                 Files.writeString(directory.resolve("sudo"), SUDO), PosixFilePermissions.fromString("rwx------"));
         Files.writeString(directory.resolve("expected"), PASSWORD);
+    }
+
+    private Shell shell(String host) {
         var at = new HostAddress(
-                "cp-1", "127.0.0.1", 0, "op", "", "", "", "", "", null, "file:" + directory.resolve("password"));
-        shell = new PasswordSudo(
+                host, "127.0.0.1", 0, "op", "", "", "", "", "", null, "file:" + directory.resolve("password"));
+        return new PasswordSudo(
                 new Shell() {
                     @Override
                     public HostAddress address() {
@@ -67,10 +73,12 @@ class PasswordSudoTest {
                     @Override
                     public Channel open(String commandLine) {
                         return new LocalShell(at)
-                                .open("sh -c 'cd \"$0\" && exec ./\"$@\"' " + directory + " " + commandLine);
+                                .open("env -C " + directory + " PATH=" + directory + ":/usr/bin:/bin " + commandLine);
                     }
                 },
+                at,
                 KeyAccess.UNRESTRICTED,
+                trials,
                 threads);
     }
 
@@ -80,7 +88,12 @@ class PasswordSudoTest {
     }
 
     private CommandResult cat() {
-        return new CommandRun(shell, threads, new Command("cat", "echo err >&2; cat", Map.of(), Duration.ofSeconds(30)))
+        return cat("cp-1");
+    }
+
+    private CommandResult cat(String host) {
+        return new CommandRun(
+                        shell(host), threads, new Command("cat", "echo err >&2; cat", Map.of(), Duration.ofSeconds(30)))
                 .run(input -> new PrintStream(input).print("data"));
     }
 
@@ -105,10 +118,11 @@ class PasswordSudoTest {
     }
 
     @Test
-    void concurrentCommandsTryAWrongPasswordOnceAndACorrectedOneAtOnce() throws Exception {
+    void aRunTriesAWrongPasswordOnceOnOneHostAndACorrectedOneAtOnce() throws Exception {
         password("mistyped");
 
-        for (var attempt : threads.invokeAll(Collections.<Callable<CommandResult>>nCopies(4, this::cat))) {
+        var commands = Stream.of("cp-1", "cp-1", "cp-2", "cp-3").<Callable<CommandResult>>map(host -> () -> cat(host));
+        for (var attempt : threads.invokeAll(commands.toList())) {
             assertThatThrownBy(attempt::get)
                     .cause()
                     .hasMessageContaining("sudo rejected the password of op")
@@ -118,6 +132,38 @@ class PasswordSudoTest {
 
         password(PASSWORD);
         assertThat(cat().stdout()).isEqualTo("data");
+    }
+
+    @Test
+    void theNextRunTriesAPasswordThatALockedAccountHasRejected() throws IOException {
+        password(PASSWORD);
+        Files.writeString(directory.resolve("expected"), "locked");
+        assertThatThrownBy(this::cat).hasMessageContaining("sudo rejected");
+        Files.writeString(directory.resolve("expected"), PASSWORD);
+
+        run.set("second");
+
+        assertThat(cat().stdout()).isEqualTo("data");
+    }
+
+    @Test
+    void oneHostsRejectionOfAnAcceptedPasswordDoesNotAffectTheOthers() throws IOException {
+        password(PASSWORD);
+        cat("cp-1");
+        Files.writeString(directory.resolve("expected"), "another");
+        assertThatThrownBy(() -> cat("cp-2")).hasMessageContaining("sudo rejected");
+        Files.writeString(directory.resolve("expected"), PASSWORD);
+
+        assertThat(cat("cp-3").stdout()).isEqualTo("data");
+        assertThatThrownBy(() -> cat("cp-2")).hasMessageContaining("sudo rejected");
+    }
+
+    @Test
+    void aDenialThatQuotesTheCommandIsReported() throws IOException {
+        password(PASSWORD);
+        Files.createFile(directory.resolve("denied"));
+
+        assertThatThrownBy(this::cat).hasMessageContaining("is not allowed to run bash with sudo");
     }
 
     @Test

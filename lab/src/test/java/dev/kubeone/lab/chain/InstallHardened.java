@@ -49,12 +49,12 @@ final class InstallHardened extends Scenario {
         for (var attempt = 0; attempt < 2; attempt++) {
             assertThat(client("apply", "-y").output()).contains("sudo rejected the password of op");
         }
-        for (var host : cluster.all()) {
-            assertThat(hosts.onHost(host, "journalctl -o cat -t sudo"))
-                    .as(host)
-                    .containsOnlyOnce("incorrect password attempt")
-                    .contains("1 incorrect password attempt");
-        }
+        assertThat(cluster.all().stream()
+                        .flatMap(host ->
+                                hosts.onHost(host, "journalctl -o cat -t sudo").lines()))
+                .filteredOn(line -> line.contains("authentication failure") || line.contains("conversation failed"))
+                .as("one attempt for each command")
+                .hasSize(2);
         site.usePassword(OfflineSite.PASSWORD);
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -78,16 +79,67 @@ class LocalWorkerUpgradeIT {
         var first = ProcessHandle.of(worker()).orElseThrow();
 
         try (var apply = new LocalClient(directory).start("apply", "-y")) {
-            Awaitility.await()
-                    .atMost(Duration.ofMinutes(2))
-                    .pollInterval(Duration.ofMillis(20))
-                    .until(() -> apply.text().contains("Plan for prod"));
+            awaitText(apply, "Plan for prod");
             first.destroyForcibly();
 
             assertThat(apply.await(Duration.ofMinutes(4)).mustSucceed().output())
                     .contains("The local worker is not running", "Starting a local worker");
         }
         assertThat(worker()).isNotEqualTo(first.pid());
+    }
+
+    @Test
+    void commandsThatWaitRestartWhatHasDied() throws IOException {
+        Files.writeString(directory.resolve("kubeone.yaml"), MANIFEST);
+        var local = new LocalClient(directory);
+        try (var apply = local.start("apply", "-y")) {
+            awaitText(apply, "Plan for prod");
+            kill("/server/pid");
+
+            assertThat(apply.await(Duration.ofMinutes(4)).mustSucceed().output())
+                    .contains("The local server is not running");
+        }
+        // A stopped process looks alive, so the request reaches the server and then has to wait.
+        Program.run(Map.of(), "kill", "-STOP", String.valueOf(worker())).mustSucceed();
+        try (var stranger = new Stranger(local);
+                var list = local.start("certificates", "list", "-m", "kubeone.yaml")) {
+            SimulatedSite.patiently("the request")
+                    .until(() -> stranger.client()
+                            .listExecutions("ExecutionStatus = 'Running'")
+                            .findAny()
+                            .isPresent());
+            kill("/simulatedWorker/pid");
+
+            assertThat(list.await(Duration.ofMinutes(4)).mustSucceed().output())
+                    .contains("The local worker is not running");
+        }
+    }
+
+    @Test
+    void aDamagedDatabaseIsNamedWithAdviceThatWorks() throws IOException {
+        client("local", "start").mustSucceed();
+        client("local", "stop").mustSucceed();
+        var local = new LocalClient(directory);
+        local.shell("rm -f kubeone/temporal.db-* && truncate -s 20000 kubeone/temporal.db")
+                .mustSucceed();
+
+        var error = client("list").mustExit(10).output();
+
+        assertThat(error).contains("the file is damaged");
+        local.shell(error.replaceFirst("(?s).*(mv \\S+ \\S+);.*", "$1")).mustSucceed();
+        client("list").mustSucceed();
+    }
+
+    private static void awaitText(Program program, String text) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> program.text().contains(text));
+    }
+
+    private void kill(String pid) throws IOException {
+        var status = new LocalClient(directory).json("local", "status");
+        ProcessHandle.of(status.at(pid).asLong()).orElseThrow().destroyForcibly();
     }
 
     private void recordBuild(String line) throws IOException {

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the SQLite file in which the local server stores runs and schedules. */
@@ -32,6 +34,15 @@ final class LocalDatabase {
         } catch (IOException cause) {
             throw unusable(file, FileFault.why(cause), cause);
         }
+    }
+
+    /** Returns the error to report if the server's log says that the file is damaged. */
+    static Optional<OperatorException> damage(Path file, List<String> log) {
+        return log.stream()
+                .filter(line ->
+                        line.contains("database disk image is malformed") || line.contains("malformed database schema"))
+                .findFirst()
+                .map(any -> unusable(file, "the file is damaged (the database disk image is malformed)", null));
     }
 
     private static OperatorException unusable(Path file, String why, @Nullable IOException cause) {

@@ -2,7 +2,16 @@ package dev.kubeone.client.local;
 
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.UserDirectory;
+import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.FileFault;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * File locations for local mode, following the XDG Base Directory Specification.
@@ -11,6 +20,8 @@ import java.nio.file.Path;
  * @param cache contains files that can be downloaded again
  */
 record LocalDirectories(Path state, Path cache) {
+
+    private static final int PROBE_BYTES = 256 * 1024;
 
     static LocalDirectories of(ConsoleContext console) {
         return new LocalDirectories(UserDirectory.state(console), UserDirectory.cache(console));
@@ -44,6 +55,40 @@ record LocalDirectories(Path state, Path cache) {
     /** A marker file whose modification time records when retention was last enforced. */
     Path retentionMarker() {
         return state.resolve("tended");
+    }
+
+    /** Exists from {@code local stop} until the next command, so that commands that wait restart nothing. */
+    Path stopMarker() {
+        return state.resolve("stopped");
+    }
+
+    void markStopped(boolean stopped) {
+        try {
+            if (stopped) {
+                Files.write(stopMarker(), new byte[0]);
+            } else {
+                Files.deleteIfExists(stopMarker());
+            }
+        } catch (IOException cause) {
+            throw new UncheckedIOException("could not write " + stopMarker(), cause);
+        }
+    }
+
+    /** Tries a write, because the server reports a full disk only as being unavailable. */
+    Optional<Failure> unwritable() {
+        var probe = state.resolve("probe-" + UUID.randomUUID());
+        try (var out =
+                Files.newOutputStream(probe, StandardOpenOption.CREATE_NEW, StandardOpenOption.DELETE_ON_CLOSE)) {
+            out.write(new byte[PROBE_BYTES]);
+            return Optional.empty();
+        } catch (IOException cause) {
+            return Optional.of(new Failure(
+                    FailureKind.RUNTIME,
+                    "write to the state directory",
+                    state.toString(),
+                    FileFault.why(cause),
+                    "free space on its disk, or make it writable; open runs then continue"));
+        }
     }
 
     /** The keys whose requests the local worker accepts. */

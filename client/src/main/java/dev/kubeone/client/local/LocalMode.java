@@ -5,6 +5,7 @@ import dev.kubeone.client.server.HostKind;
 import dev.kubeone.client.server.PersonalKey;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.workflows.tasks.SignedTasks;
 import dev.kubeone.workflows.tasks.SigningStart;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Manages a per-user Temporal server and worker, which outlive the client and are reused by later commands. */
@@ -40,7 +42,11 @@ public final class LocalMode {
     /** Connects to the local server, starting the server and worker if necessary. */
     public Server open(Purpose purpose) {
         directories.create();
+        directories.unwritable().ifPresent(failure -> {
+            throw new OperatorException(failure);
+        });
         return LocalLock.with(directories.lock(), () -> {
+            directories.markStopped(false);
             allowThisUser();
             var connection = server.open(purpose);
             worker.ensure(connection, purpose);
@@ -52,6 +58,7 @@ public final class LocalMode {
     /** Any local user can poll the server, so what identifies the workers comes from their directory. */
     private final class Workers implements Server.LocalWorkers {
         private final Server connection;
+        private final LocalRestarts restarts;
         private final Path keys = Stream.of("KUBEONE_KEYS", "KUBEONE_STATE")
                 .map(console::environment)
                 .filter(named -> !named.isEmpty())
@@ -61,11 +68,17 @@ public final class LocalMode {
 
         Workers(Server connection) {
             this.connection = connection;
+            this.restarts = new LocalRestarts(console, directories, connection);
         }
 
         @Override
         public void restartIfDead(Runnable beforePrinting) {
-            restartDeadWorker(connection, beforePrinting);
+            restarts.restartIfDead(beforePrinting);
+        }
+
+        @Override
+        public <T> T restartingWhile(Supplier<T> waiting) {
+            return restarts.during(waiting);
         }
 
         @Override
@@ -81,16 +94,6 @@ public final class LocalMode {
                     .ifPresent(since ->
                             new SignedTasks(connection.client(), WorkerKey.in(keys)::codes, since).require(request));
         }
-    }
-
-    private void restartDeadWorker(Server connection, Runnable beforePrinting) {
-        LocalLock.with(directories.lock(), () -> {
-            // Without a server, the worker was stopped on purpose.
-            if (server.running().isPresent()) {
-                worker.restartIfDead(connection, beforePrinting);
-            }
-            return null;
-        });
     }
 
     // Append to the file, because the user may have added other signers.
@@ -135,6 +138,7 @@ public final class LocalMode {
         LocalLock.with(directories.lock(), () -> {
             worker.stop();
             server.stop();
+            directories.markStopped(true);
             return null;
         });
     }

@@ -166,7 +166,8 @@ final class LocalServer {
                         TemporalConnection.open(local(record), RpcDeadlines.COMMAND, Optional.of(key)), ui, console);
             } catch (OperatorException notYet) {
                 if (!record.alive() || System.nanoTime() > deadline) {
-                    throw silent(record, notYet);
+                    throw LocalDatabase.damage(directories.database(), LogTail.last(directories.log(NAME), 1))
+                            .orElseGet(() -> silent(record, notYet));
                 }
                 Pause.of(STEP);
             }

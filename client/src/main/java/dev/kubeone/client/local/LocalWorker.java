@@ -30,11 +30,9 @@ final class LocalWorker {
     private static final String OPEN = "ExecutionStatus = 'Running'";
     private static final Duration START = Duration.ofSeconds(60);
     private static final Duration STEP = Duration.ofMillis(150);
-    private static final int MOST_RESTARTS = 3;
 
     private final ConsoleContext console;
     private final LocalDirectories directories;
-    private int restarts;
 
     LocalWorker(ConsoleContext console, LocalDirectories directories) {
         this.console = console;
@@ -88,30 +86,16 @@ final class LocalWorker {
         }
     }
 
-    /** Starts the worker of the selected host kind again if it has exited, but not endlessly. */
-    void restartIfDead(Server server, Runnable beforePrinting) {
-        var kind = HostKind.of(console);
-        if (runs(kind) || Launcher.worker(console).isEmpty()) {
-            return;
-        }
-        beforePrinting.run();
-        if (++restarts > MOST_RESTARTS) {
-            throw new OperatorException(
-                    FailureKind.HOST_UNREACHABLE,
-                    "follow the run",
-                    "",
-                    "the local worker has exited " + restarts + " times; the run stays open",
-                    "find the cause with kubeone-client local logs, then run: kubeone-client local start");
-        }
-        console.err().println("The local worker is not running. To see its log, run: kubeone-client local logs");
-        start(server, kind);
+    /** Whether the worker of the selected host kind is not running, and could be started. */
+    boolean isMissing() {
+        return !runs(HostKind.of(console)) && Launcher.worker(console).isPresent();
     }
 
     private boolean runs(HostKind kind) {
         return running(kind).isPresent();
     }
 
-    private void start(Server server, HostKind kind) {
+    void start(Server server, HostKind kind) {
         var launcher = Launcher.worker(console);
         if (launcher.isEmpty()) {
             console.err()

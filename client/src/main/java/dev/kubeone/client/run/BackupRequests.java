@@ -75,7 +75,10 @@ public final class BackupRequests {
     }
 
     private Mailbox mailbox(WorkflowStub workflow) {
-        return new Mailbox(server.client(), workflow.getExecution(), "the worker", Pause::of);
+        return new Mailbox(server.client(), workflow.getExecution(), "the worker", pause -> {
+            server.restartDeadWorker(() -> {});
+            Pause.of(pause);
+        });
     }
 
     /** Without this, the worker would wait two minutes for the next message. */

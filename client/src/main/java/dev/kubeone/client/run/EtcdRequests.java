@@ -49,6 +49,7 @@ public record EtcdRequests(Server server, KubeOneCluster manifest) {
         var closed = stub.getResultAsync(Defragmentation.class).handle((any, failure) -> true);
         for (var over = false; !over; ) {
             over = closed.copy().completeOnTimeout(false, 2, TimeUnit.SECONDS).join();
+            server.restartDeadWorker(() -> {});
             doneSoFar(stub).stream().filter(shown::add).forEach(finished);
         }
         var result = all.result(Defragmentation.class);

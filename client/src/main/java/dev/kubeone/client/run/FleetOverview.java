@@ -17,6 +17,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.client.WorkflowException;
+import io.temporal.client.WorkflowStub;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,10 +133,13 @@ public final class FleetOverview {
     }
 
     private int drift(FleetRequest.Cluster cluster) {
-        var what = "check for drift";
+
         var run = new Runs(server)
                 .start(RunKind.APPLY, new RunRequest(cluster.manifest(), cluster.files(), false, true, who, options));
-        var stub = server.client().newUntypedWorkflowStub(run.workflowId());
+        return server.await(() -> drift(server.client().newUntypedWorkflowStub(run.workflowId())));
+    }
+
+    private static int drift(WorkflowStub stub) {
         try {
             stub.getResult(PLAN_MINUTES, TimeUnit.MINUTES, RunStatus.class);
             var plan = stub.query("plan", Plan.class);
@@ -143,7 +147,7 @@ public final class FleetOverview {
                     + plan.findings().size()
                     + plan.quarantined().size();
         } catch (WorkflowException | TimeoutException failed) {
-            throw TemporalFailures.explain(what, "", failed);
+            throw TemporalFailures.explain("check for drift", "", failed);
         }
     }
 

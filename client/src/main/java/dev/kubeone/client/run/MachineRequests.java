@@ -43,11 +43,10 @@ public final class MachineRequests {
                     throw refused;
                 }
                 // Its own client reports how it ended.
-                server.client()
+                server.await(server.client()
                         .newUntypedWorkflowStub(earlier.getExecution().getWorkflowId())
                         .getResultAsync(MachinesAnswer.class)
-                        .handle((answer, failure) -> true)
-                        .join();
+                        .handle((answer, failure) -> true)::join);
             }
         }
     }

@@ -31,7 +31,7 @@ public final class Watch {
     private @Nullable RunStatus last;
     private long silentSinceMs;
 
-    /** @param noWorker called whenever the server has responded to a poll and no worker has */
+    /** @param noWorker called whenever the server or the workers have not responded to a poll */
     public Watch(RunSource source, WatchView view, Clock clock, Runnable noWorker) {
         this.noWorker = noWorker;
         this.source = source;
@@ -125,7 +125,7 @@ public final class Watch {
             silentSinceMs = silentSinceMs == 0 ? now : silentSinceMs;
             rest = slower(rest);
             view.silent(snapshot.description().isPresent() ? "a worker" : "the Temporal server", silentSinceMs, now);
-            snapshot.description().ifPresent(open -> noWorker.run());
+            noWorker.run();
         }
     }
 

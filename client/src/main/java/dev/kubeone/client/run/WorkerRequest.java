@@ -73,6 +73,10 @@ public record WorkerRequest(Server server, WorkflowStub stub, String what, Strin
 
     /** Returns empty if the workflow is still open after the wait. */
     <R> Optional<R> result(Class<R> type, Duration wait) {
+        return server.await(() -> poll(type, wait));
+    }
+
+    private <R> Optional<R> poll(Class<R> type, Duration wait) {
         try {
             var result = stub.getResult(wait.toSeconds(), TimeUnit.SECONDS, type);
             server.localWorkers().ifPresent(workers -> workers.requireOwn(stub.getExecution()));

@@ -13,6 +13,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An open connection to a Temporal server. */
@@ -71,7 +72,11 @@ public final class Server implements AutoCloseable {
 
     /** The workers of local mode, which nothing but a client restarts. */
     public interface LocalWorkers {
+        /** Restarts the server and the worker if they have died. */
         void restartIfDead(Runnable beforePrinting);
+
+        /** Keeps doing that while the calling thread is blocked. */
+        <T> T restartingWhile(Supplier<T> waiting);
 
         /** Reads their public key, without the server. */
         String publicKeyset();
@@ -86,7 +91,7 @@ public final class Server implements AutoCloseable {
     }
 
     /**
-     * For commands that wait for a worker. Does nothing outside local mode.
+     * For commands that wait for a worker or the server. Does nothing outside local mode.
      *
      * @param beforePrinting ends a progress display
      */
@@ -94,6 +99,11 @@ public final class Server implements AutoCloseable {
         if (local != null) {
             local.restartIfDead(beforePrinting);
         }
+    }
+
+    /** Like {@link #restartDeadWorker}, for a call that blocks. */
+    public <T> T await(Supplier<T> waiting) {
+        return local == null ? waiting.get() : local.restartingWhile(waiting);
     }
 
     /**

@@ -25,6 +25,7 @@ import java.util.Set;
 public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.Inputs>, ScriptStep {
     /**
      * @param fast see {@link ControlPlaneUpgrade#fast}; absent in plans of older versions, as is {@code node}
+     * @param force see {@link PlannedStep#FORCE}
      */
     public record Inputs(
             String kubernetesVersion,
@@ -33,7 +34,8 @@ public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.I
             Encryption.Inputs encryption,
             Optional<Boolean> fast,
             Optional<String> node,
-            PodPatches.Inputs patches) {}
+            PodPatches.Inputs patches,
+            Optional<String> force) {}
 
     @Override
     public String title() {
@@ -50,6 +52,7 @@ public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.I
                         .timeoutSeconds(1500)
                         .attempts(3)
                         .mayInterrupt()
+                        .mayBeForced()
                         .planned();
     }
 
@@ -61,7 +64,8 @@ public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.I
                 Encryption.inputs(view.manifest()),
                 Optional.of(ControlPlaneUpgrade.fast(view)),
                 Optional.of(host.nodeName()),
-                PodPatches.inputs(view, host));
+                PodPatches.inputs(view, host),
+                Optional.empty());
     }
 
     @Override

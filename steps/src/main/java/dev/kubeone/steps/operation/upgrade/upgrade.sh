@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Purpose: functions for the upgrade of a control plane on this host.
 # Inputs:  KUBERNETES_VERSION   without a leading v
+#          FORCE                optional: who has let the upgrade pass kubeadm's health check Job
 # Effect:  none by itself
 
 manifests=/etc/kubernetes/manifests
@@ -91,22 +92,32 @@ failed_checks() {
     open && NF {sub(/^[ \t]+/, ""); printf " %s", $0}' "$1"
 }
 
+# job_events: prints how far the newest pod of kubeadm's Job got. kubeadm deletes the Job, but its events stay.
+job_events() {
+  local events
+  events=$(kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=10s -n kube-system get events --sort-by=.metadata.creationTimestamp \
+    -o 'jsonpath={range .items[*]}{.involvedObject.name} {.message}{"\n"}{end}' 2>/dev/null |
+    sed -n 's/^upgrade-health-check[^ ]* //p' | tail -3 | paste -sd ';' | cut -c 1-600) || true
+  echo "its last events: ${events:-none could be read}"
+}
+
 # upgrade <kubeadm arguments…>: kubeadm waits for each component and rolls back if one does not start. It keeps the plugins of a
 # Corefile that it does not know, and the plan has named them.
 upgrade() {
-  local log checks began=$SECONDS
+  local log checks cause began=$SECONDS ignored=CoreDNSUnsupportedPlugins${FORCE:+,CreateJob}
   log=$(mktemp)
   name_runtime
-  until kubeadm upgrade "$@" "--ignore-preflight-errors=$(spared_checks)" --ignore-preflight-errors=CoreDNSUnsupportedPlugins 2>&1 | tee "$log"; do
+  until kubeadm upgrade "$@" "--ignore-preflight-errors=$(spared_checks)" "--ignore-preflight-errors=$ignored" 2>&1 | tee "$log"; do
     # The last line only reports that checks failed. The failed checks are listed above it.
     checks=$(failed_checks "$log")
     if [[ ! $checks =~ ^CreateJob:\ [^\;]*did\ not\ complete\ in[^\;]*$ ]]; then upgrade_failed "$log" "$checks"; fi
+    cause=$(job_events)
     if ((SECONDS - began >= job_patience)); then
       rm -f "$log"
-      fail "kubeadm's preflight Job did not complete in time after retrying for $((SECONDS - began)) s: $checks" \
-        "check why pods do not start with kubectl get pods -A -o wide and kubectl -n kube-system get leases, then retry"
+      fail --decision "kubeadm's health check Job did not complete within its 15 s in $((SECONDS - began)) s of attempts; $cause" \
+        "find out why its pod is slow and retry, or skip this check with kubeone-client force"
     fi
-    echo "the cluster is busy and did not run kubeadm's Job in time; retrying"
+    echo "kubeone: still waiting for kubeadm's health check Job, which has 15 s to complete; $cause"
   done
   rm -f "$log"
 }

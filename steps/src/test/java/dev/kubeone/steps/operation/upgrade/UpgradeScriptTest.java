@@ -41,6 +41,10 @@ class UpgradeScriptTest {
                   [[ ! -s $answer ]]
                 }
                 spared_checks() { echo Spared; }
+                kubectl() {
+                  if [[ $* != *events* ]]; then return 1; fi
+                  printf '%s\\n' 'coredns-1 Started' 'upgrade-health-check-1-x Successfully assigned it to w-1'
+                }
                 SETTING
                 upgrade apply v1.34.4 --yes
                 echo upgraded
@@ -54,7 +58,10 @@ class UpgradeScriptTest {
 
     @Test
     void retriesOnBusyCluster() throws IOException {
-        assertThat(upgrade("", LATE, LATE, "")).endsWith("upgraded\n").doesNotContain("kubeone: failed");
+        assertThat(upgrade("", LATE, LATE, ""))
+                .endsWith("upgraded\n")
+                .doesNotContain("kubeone: failed")
+                .containsPattern("kubeone: still waiting .*its last events: Successfully assigned it to w-1\n");
         assertThat(folder.resolve("calls")).hasContent(CALL.repeat(3));
     }
 
@@ -62,8 +69,16 @@ class UpgradeScriptTest {
     void stopsRetryingIfClusterRunsNoJobs() throws IOException {
         assertThat(upgrade("job_patience=0", LATE))
                 .doesNotContain("upgraded\n")
-                .contains("kubeone: failed kubeadm's preflight Job did not complete in time")
-                .contains("kubeone: next check why pods do not start");
+                .contains(
+                        "kubeone: failed [decision] kubeadm's health check Job did not complete", "assigned it to w-1")
+                .contains("kubeone-client force");
+    }
+
+    @Test
+    void aForcedUpgradeIgnoresOnlyTheJob() throws IOException {
+        upgrade("FORCE=ana", "");
+
+        assertThat(folder.resolve("calls")).hasContent(CALL.replace("Plugins", "Plugins,CreateJob"));
     }
 
     @Test

@@ -6,6 +6,8 @@ title: deploy the pod network Canal
 gives: a pod network with network policies
 wanted: clusterNetwork.cni.canal
 enforcesNetworkPolicies: true
+# Calico's images are built for x86-64-v2.
+amd64Flags: [cx16, lahf_lm, pni, popcnt, sse4_1, sse4_2, ssse3]
 namespace: kube-system
 ready: [DaemonSet/canal, Deployment/calico-kube-controllers]
 images:

@@ -104,7 +104,7 @@ class ComponentChecksTest {
         fault("network policies", "");
 
         assertThatThrownBy(() -> run(gate, new SkippedTime()))
-                .hasMessageContaining("canal does not enforce NetworkPolicies on w-1");
+                .hasMessageContaining("canal to enforce a deny policy on w-1");
         assertThat(ClusterRecord.read(world.directory(), "demo").probes()).isEmpty();
     }
 

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  * @param needs dependencies, which are enabled automatically and applied first
  * @param reads the provider inputs that its pods read; changing one restarts the pods
  * @param enforcesNetworkPolicies whether it is a pod network that enforces NetworkPolicy objects
+ * @param amd64Flags the flags of /proc/cpuinfo that its images need on every amd64 host
  * @param ready workloads in its namespace that must be available for it to be ready, such as "DaemonSet/flannel"
  * @param images keyed by the names that its templates use
  * @param manifests Go templates, sorted by file name
@@ -34,6 +35,7 @@ public record Component(
         List<String> needs,
         List<CloudInput> reads,
         boolean enforcesNetworkPolicies,
+        List<String> amd64Flags,
         String namespace,
         List<String> ready,
         Map<String, VersionedImage> images,
@@ -43,6 +45,7 @@ public record Component(
         after = List.copyOf(after);
         needs = List.copyOf(needs);
         reads = List.copyOf(reads);
+        amd64Flags = List.copyOf(amd64Flags);
         ready = List.copyOf(ready);
         images = Collections.unmodifiableMap(new TreeMap<>(images));
         manifests = Collections.unmodifiableMap(new TreeMap<>(manifests));

@@ -41,6 +41,7 @@ final class ComponentDirectory {
             List<String> needs,
             List<CloudInput> reads,
             boolean enforcesNetworkPolicies,
+            List<String> amd64Flags,
             String namespace,
             List<String> ready,
             Map<String, VersionedImage> images,
@@ -52,6 +53,7 @@ final class ComponentDirectory {
             after = after == null ? List.of() : after;
             needs = needs == null ? List.of() : needs;
             reads = reads == null ? List.of() : reads;
+            amd64Flags = amd64Flags == null ? List.of() : amd64Flags;
         }
     }
 
@@ -108,6 +110,7 @@ final class ComponentDirectory {
                     description.needs(),
                     description.reads(),
                     description.enforcesNetworkPolicies(),
+                    description.amd64Flags(),
                     description.namespace(),
                     description.ready(),
                     description.images(),

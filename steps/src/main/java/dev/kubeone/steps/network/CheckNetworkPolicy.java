@@ -124,12 +124,11 @@ public final class CheckNetworkPolicy implements HostStep<CheckNetworkPolicy.Inp
         progress.await("a response without a policy", TAKES_EFFECT, query::whySilent);
         probe.deny();
         progress.await(
-                "a deny policy to take effect",
+                inputs.component() + " to enforce a deny policy on " + inputs.node(),
                 TAKES_EFFECT,
                 () -> query.whySilent().isPresent()
                         ? Optional.empty()
-                        : Optional.of(inputs.component() + " does not enforce NetworkPolicies on " + inputs.node()
-                                + ": a pod whose egress is denied still reaches " + query.target()));
+                        : Optional.of("the probe pod still reaches " + query.target()));
         // Silence alone proves nothing: the network may have failed in the meantime.
         probe.allow();
         progress.await("a response after the policy was deleted", TAKES_EFFECT, query::whySilent);

@@ -100,6 +100,8 @@ public final class HostObserver {
                 "",
                 "MODULES",
                 "",
+                "CPU_FLAGS",
+                "",
                 "NETWORKS",
                 "",
                 "PROGRAMS",

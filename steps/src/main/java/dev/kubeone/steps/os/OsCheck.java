@@ -33,6 +33,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
             List<MissingModule> missingModules,
             List<Sysctl> sysctls,
             List<String> missingPrograms,
+            List<String> missingCpuFlags,
             boolean networkManager,
             boolean needrestart,
             boolean selinuxEnforcing,
@@ -63,6 +64,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
                 Scope.INSTALL,
                 HostGuard.of("ClockSkew", (view, host) -> skew(host.facts())),
                 new CgroupVersion(),
+                HostGuard.of("ProcessorFeatures", ProcessorFeatures::missing),
                 new NamedOperatingSystem());
         guard(
                 Scope.JOIN,
@@ -83,6 +85,8 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
         return Map.of(
                 "PROGRAMS",
                 HostPrograms.ofAllFamilies().collect(Collectors.joining(" ")),
+                "CPU_FLAGS",
+                ProcessorFeatures.ofAllComponents(),
                 "MODULES",
                 String.join(" ", HostFiles.WANTED_MODULES),
                 "SYSCTLS",

@@ -3,11 +3,17 @@
 # Inputs:  MODULES   kernel modules that a node needs, separated by spaces
 #          SYSCTLS   names of the kernel settings that a node needs, separated by spaces
 #          PROGRAMS  programs that scripts need, separated by spaces
+#          CPU_FLAGS processor flags that components need on amd64, separated by spaces
 # Family:  install_extra_modules   optional: prints the command that installs the running kernel's extra modules
 # Effect:  none
 
 for name in $PROGRAMS; do
   if ! PATH=$PATH:/usr/sbin:/sbin has "$name"; then fact missingPrograms "$name"; fi
+done
+# Other architectures have no such line.
+flags=$(grep -sm1 '^flags' /proc/cpuinfo || true)
+for name in ${flags:+$CPU_FLAGS}; do
+  if [[ "$flags " != *" $name "* ]]; then fact missingCpuFlags "$name"; fi
 done
 if has NetworkManager; then fact networkManager; fi
 if [[ -d /etc/needrestart ]]; then fact needrestart; fi

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 public final class ScratchHost {
     private static final Pattern HOST_PATH = Pattern.compile(
-            "(?<![\\w/.*}\\]$-])/(?=boot\\b|etc\\b|var\\b|run/|opt\\b|usr/l|lib/modules|sys/|proc/(swaps|net|sys/))");
+            "(?<![\\w/.*}\\]$-])/(?=boot\\b|etc\\b|var\\b|run/|opt\\b|usr/l|lib/modules|sys/|proc/(cpuinfo|swaps|net|sys/))");
     private static final String ISOLATED =
             "systemctl journalctl iptables nft ufw getenforce getsebool modprobe pgrep ss ip getent curl apt-get dpkg-query rpm";
 

@@ -50,6 +50,15 @@ class OsCheckTest {
     }
 
     @Test
+    void onlyAnAmd64ProcessorCanLackFlags() {
+        host.file("/proc/cpuinfo", "flags\t\t: fpu pni cx16 lahf_lm\n");
+        assertThat(host.observe(OS).missingCpuFlags()).containsExactly("popcnt", "sse4_1", "sse4_2", "ssse3");
+
+        host.file("/proc/cpuinfo", "Features\t: fp asimd\n");
+        assertThat(host.observe(OS).missingCpuFlags()).isEmpty();
+    }
+
+    @Test
     void missingProgramsAndNetworkManagerAreFound() {
         var facts = host.command("NetworkManager", "true")
                 .input("PROGRAMS", "bash no-such-program")

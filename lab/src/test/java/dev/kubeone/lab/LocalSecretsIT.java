@@ -81,7 +81,7 @@ class LocalSecretsIT {
             local.shell("chmod 755 . && cp -rL $KUBEONE_HOME/. %1$s && chown -R nobody %1$s".formatted(home))
                     .mustSucceed();
             var other =
-                    "setpriv --reuid nobody --regid nogroup --clear-groups env -u XDG_STATE_HOME -u XDG_CONFIG_HOME HOME=%s TEMPORAL_ADDRESS=%s "
+                    "setpriv --reuid nobody --regid nogroup --clear-groups env XDG_STATE_HOME=%1$s XDG_CONFIG_HOME=%1$s XDG_CACHE_HOME=%1$s TEMPORAL_ADDRESS=%2$s "
                             .formatted(home, server.required("address").asText());
 
             assertThat(local.shell(other + "find kubeone.yaml kubeone -type f -readable 2>/dev/null")
@@ -92,9 +92,9 @@ class LocalSecretsIT {
             assertThat(local.shell(client + " kubeconfig -m kubeone.yaml")
                             .mustExit(15)
                             .output())
-                    .contains("is not allowed");
+                    .contains("is not among the allowed signers");
             assertThat(local.shell(client + " start-reset -y").mustExit(15).output())
-                    .contains("is not allowed");
+                    .contains("is not among the allowed signers");
             local.client("drift", "prod").mustSucceed();
         }
     }

@@ -1,7 +1,7 @@
 package dev.kubeone.client.console;
 
 import dev.kubeone.manifests.loading.Caller;
-import dev.kubeone.model.beside.FileText;
+import dev.kubeone.catalog.objects.UnicodeText;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -37,7 +37,7 @@ public record ConsoleContext(
         return new ConsoleContext(
                 stream(FileDescriptor.out),
                 stream(FileDescriptor.err),
-                new BufferedReader(FileText.reader(new FileInputStream(FileDescriptor.in))),
+                new BufferedReader(UnicodeText.reader(new FileInputStream(FileDescriptor.in))),
                 StandardStreams.isTerminal(0),
                 StandardStreams.isTerminal(1),
                 System.getenv(),

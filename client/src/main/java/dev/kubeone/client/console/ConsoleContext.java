@@ -1,7 +1,7 @@
 package dev.kubeone.client.console;
 
-import dev.kubeone.manifests.loading.Caller;
 import dev.kubeone.catalog.objects.UnicodeText;
+import dev.kubeone.manifests.loading.Caller;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;

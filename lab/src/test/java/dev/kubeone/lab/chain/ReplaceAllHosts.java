@@ -55,12 +55,14 @@ final class ReplaceAllHosts extends Scenario {
     }
 
     private static void weigh(String host, int shares) {
-        Program.run(Map.of(), "docker", "update", "--cpu-shares=" + shares, host).mustSucceed();
+        Program.run(Map.of(), "docker", "update", "--cpu-shares=" + shares, host)
+                .mustSucceed();
     }
 
     private String started(String host, String role, int offset) {
         hosts.lab(Map.of("LAB_ROLE", role), "host", "up", host, cluster.address(offset));
-        // Real hosts that unpack packages take no processor time from the API servers. Here, the four get the weight of one.
+        // Real hosts that unpack packages take no processor time from the API servers. Here, the four get the weight of
+        // one.
         weigh(host, 256);
         if (cluster.text().contains("virtualIP")) {
             hosts.addDistributionSource(host);

@@ -43,7 +43,7 @@ class CombinedFeaturesTest {
     private static final String NEXT = "1.35.4";
     private static final Pattern IMAGE = Pattern.compile("\"image\":\"([^\"]+)\"");
     private static final RunOptions ALL = RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class));
-    private static final List<String> LEAVING = List.of("", "", "", "w-1", "cp-1", "cp-1|w-1", "cp-1|w-1");
+    private static final List<String> LEAVING = List.of("", "", "", "", "", "w-1", "cp-1", "cp-1|w-1");
 
     @TempDir
     private Path folder;
@@ -54,7 +54,7 @@ class CombinedFeaturesTest {
     private final Map<String, List<String>> imagesOfObjects = new HashMap<>();
 
     static IntStream seeds() {
-        return Seeds.upTo(240);
+        return Seeds.upTo(500);
     }
 
     @ParameterizedTest
@@ -71,12 +71,15 @@ class CombinedFeaturesTest {
         var offline = random.nextInt(8) > 0;
         var fix = EnumSet.allOf(DriftKind.class);
         if (kind != RunKind.UPGRADE && !upgrades) {
-            fix.removeIf(any -> leaving.isEmpty() && random.nextBoolean());
+            // Images depend on these two, so exactly one of them is fixed.
+            var omitted = random.nextBoolean() ? DriftKind.addons : DriftKind.packages;
+            var kept = omitted == DriftKind.addons ? DriftKind.packages : DriftKind.addons;
+            fix.removeIf(each -> leaving.isEmpty() && each != kept && (each == omitted || random.nextBoolean()));
         }
         var options = kind == RunKind.APPLY
                 ? RunOptions.of(new RunKind.ApplyOptions(fix, !leaving.isEmpty()))
                 : ALL.withFix(fix);
-        var metrics = random.nextBoolean();
+        var metrics = random.nextInt(3) > 0;
         var virtualIp = random.nextInt(4) == 0;
 
         harness = new StepHarness(folder.resolve("hosts"));

@@ -48,7 +48,7 @@ final class ImageDownload {
             }
             return image;
         } catch (IOException e) {
-            throw Registries.failure(e, name);
+            throw Registries.failure(e, name, FailureKind.MANIFEST);
         } catch (IllegalArgumentException e) {
             throw Registries.failure(FailureKind.MANIFEST, name, FileFault.why(e), "use another image");
         }

@@ -33,7 +33,7 @@ public final class ImageMirror {
         try {
             source = registries.source(image.from(), false);
         } catch (IOException e) {
-            throw Registries.failure(e, image.from());
+            throw Registries.failure(e, image.from(), FailureKind.RUNTIME);
         }
         try {
             var to = registries.target(image.to(), insecure);
@@ -52,7 +52,7 @@ public final class ImageMirror {
             }
             return true;
         } catch (IOException e) {
-            throw Registries.failure(e, image.to());
+            throw Registries.failure(e, image.to(), FailureKind.RUNTIME);
         }
     }
 

@@ -70,7 +70,8 @@ final class Registries {
                 Objects.requireNonNullElse(parts.group(4), parts.group(3)));
     }
 
-    static OperatorException failure(IOException e, String image) {
+    /** @param missing the kind of failure if the registry lacks the image */
+    static OperatorException failure(IOException e, String image, FailureKind missing) {
         var why = FileFault.why(e);
         var again = "run the command again to resume";
         if (!(e instanceof RegistryException refused)) {
@@ -88,8 +89,7 @@ final class Registries {
                         image,
                         "the registry denied access: " + why,
                         "check the image's name, or log in: " + login);
-            case NOT_FOUND ->
-                failure(FailureKind.MANIFEST, image, "image not found: " + why, "correct its name or version");
+            case NOT_FOUND -> failure(missing, image, "image not found: " + why, "correct its name or version");
             case RATE_LIMITED ->
                 failure(
                         FailureKind.RUNTIME,
@@ -98,7 +98,7 @@ final class Registries {
                         "wait or run " + login + ", then " + again);
             case PLAIN_HTTP ->
                 failure(
-                        FailureKind.USAGE,
+                        FailureKind.RUNTIME,
                         image,
                         why,
                         "to allow plain HTTP, set insecure = true for the registry in $HOME/.config/containers/registries.conf");

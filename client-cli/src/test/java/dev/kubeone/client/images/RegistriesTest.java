@@ -10,6 +10,8 @@ import dev.kubeone.client.images.HostedRegistry.Service;
 import dev.kubeone.manifests.bundle.BlobDirectory;
 import dev.kubeone.manifests.bundle.BundleContents;
 import dev.kubeone.manifests.images.ImageCopy;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.RegistryConfiguration;
 import dev.kubeone.testing.TinyProxy;
 import dev.kubeone.workflows.http.Http;
@@ -94,6 +96,11 @@ class RegistriesTest {
             assertThatThrownBy(() -> download(registry.host() + "/private/app:1"))
                     .hasMessageContaining("docker login " + registry.host());
             assertThatThrownBy(() -> download(registry.host() + "/app:1")).hasMessageContaining("no variant for amd64");
+            var absent = new ImageCopy(registry.host() + "/app:2", registry.host() + "/copy:2", null);
+            assertThatThrownBy(() -> new ImageMirror(console(), true).copy(absent))
+                    .isInstanceOfSatisfying(
+                            OperatorException.class,
+                            e -> assertThat(e.failure().kind()).isEqualTo(FailureKind.RUNTIME));
             registry.manifestStatus = 429;
             assertThatThrownBy(() -> download(registry.host() + "/app:1")).hasMessageContaining("limits the rate");
         }

@@ -1,6 +1,7 @@
 package dev.kubeone.client.images;
 
 import dev.kubeone.client.console.ConsoleContext;
+import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -31,6 +32,12 @@ final class Registries {
 
     Registries(ConsoleContext console) {
         http = Http.of(console.environment());
+        try {
+            http.tls();
+        } catch (IOException e) {
+            throw new OperatorException(
+                    new Failure(FailureKind.USAGE, "copy images", "", FileFault.why(e), "correct the setting"), e);
+        }
         logins = new DockerLogins(console);
         conf = RegistriesConf.read(console);
     }
@@ -74,12 +81,15 @@ final class Registries {
     static OperatorException failure(IOException e, String image, FailureKind missing) {
         var why = FileFault.why(e);
         var again = "run the command again to resume";
-        if (!(e instanceof RegistryException refused)) {
+        if (e instanceof HttpSettingsException setting) {
             return failure(
-                    FailureKind.RUNTIME,
+                    setting.isProxyLogin() ? FailureKind.CREDENTIALS : FailureKind.RUNTIME,
                     image,
                     why,
-                    e instanceof HttpSettingsException ? "correct the setting" : again);
+                    "correct the setting");
+        }
+        if (!(e instanceof RegistryException refused)) {
+            return failure(FailureKind.RUNTIME, image, why, again);
         }
         var login = "docker login " + ImageNames.fullName(image).replaceFirst("/.*", "");
         return switch (refused.reason()) {

@@ -107,6 +107,16 @@ class RegistriesTest {
     }
 
     @Test
+    void anUnreadableCaFileIsAUsageError() {
+        environment.put("SSL_CERT_FILE", home.resolve("missing.pem").toString());
+
+        assertThatThrownBy(() -> new ImageMirror(console(), false))
+                .isInstanceOfSatisfying(
+                        OperatorException.class,
+                        e -> assertThat(e.failure().kind()).isEqualTo(FailureKind.USAGE));
+    }
+
+    @Test
     void anIdentityTokenIsExchanged() throws IOException {
         try (var registry = new HostedRegistry(Service.QUAY)) {
             var digest = registry.add("private/app", "linux/amd64");
@@ -179,6 +189,11 @@ class RegistriesTest {
             var source = from.host().replace("127.0.0.1", TinyProxy.TARGET);
             var copy = new ImageCopy(source + "/app:1", to.host() + "/app:1", null);
 
+            environment.put("HTTP_PROXY", proxy.url().replaceFirst("//.*@", "//"));
+            assertThatThrownBy(() -> new ImageMirror(console(), true).copy(copy))
+                    .isInstanceOfSatisfying(
+                            OperatorException.class,
+                            e -> assertThat(e.failure().kind()).isEqualTo(FailureKind.CREDENTIALS));
             environment.put("HTTP_PROXY", proxy.url("wrong"));
             assertThatThrownBy(() -> new ImageMirror(console(), true).copy(copy))
                     .hasMessageContaining("HTTP 40");

@@ -207,7 +207,7 @@ public final class Http {
         try {
             var response = pending.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             if (response.statusCode() == HttpURLConnection.HTTP_PROXY_AUTH) {
-                throw new HttpSettingsException(
+                throw HttpSettingsException.ofProxyLogin(
                         proxy.map(Proxies.Server::toString).orElse("the proxy")
                                 + " requires a valid user and password (HTTP 407); specify it as http://USER:PASSWORD@HOST:PORT");
             }

@@ -55,6 +55,26 @@ class PruningIT {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRoleMayHaveAnyName(boolean chart) {
+        var role = "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: 'ops: who? #" + chart
+                + " é'}}";
+        var before = chart ? NOTHING.release("roles", "", role) : NOTHING.addon("roles", role);
+
+        cluster.apply(before);
+        assertThat(roles()).contains("ops: who? #" + chart + " é");
+        assertThat(cluster.plan(before).steps()).isEmpty();
+
+        cluster.apply(NOTHING);
+        assertThat(roles()).noneMatch(name -> name.startsWith("ops"));
+    }
+
+    private static Stream<String> roles() {
+        return cluster.client().rbac().clusterRoles().list().getItems().stream()
+                .map(role -> role.getMetadata().getName());
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"objects-removed", "addon-removed", "delete-true", "uninstalled"})
     void userDataIsKeptUntilTheManifestAllowsItsDeletion(String path) {
         String[] data = {definition(path), namespace(path), claim(path)};

@@ -1,6 +1,6 @@
 package dev.kubeone.activities.kubernetes.addons;
 
-import dev.kubeone.activities.kubernetes.api.ApiNames;
+import dev.kubeone.activities.kubernetes.objects.AnyName;
 import dev.kubeone.activities.kubernetes.objects.ApplySet;
 import dev.kubeone.activities.kubernetes.objects.ObjectComparison;
 import dev.kubeone.catalog.objects.KubeObject;
@@ -100,10 +100,8 @@ final class Adoption {
         tree.withObjectProperty("metadata")
                 .put("namespace", object.getMetadata().getNamespace());
         try {
-            client.resource(client.getKubernetesSerialization().convertValue(tree, GenericKubernetesResource.class))
-                    .fieldManager(ApiNames.MANAGER)
-                    .forceConflicts()
-                    .serverSideApply();
+            AnyName.apply(
+                    client, client.getKubernetesSerialization().convertValue(tree, GenericKubernetesResource.class));
         } catch (KubernetesClientException e) {
             if (e.getStatus() == null) {
                 throw e;

@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes.addons;
 
+import dev.kubeone.activities.kubernetes.objects.AnyName;
 import dev.kubeone.activities.kubernetes.objects.ApplySet;
 import dev.kubeone.activities.kubernetes.objects.Fabric8Objects;
 import dev.kubeone.activities.kubernetes.objects.Metadata;
@@ -112,7 +113,7 @@ final class Pruner {
                 .map(Decision::object)
                 .sorted(Comparator.comparingInt(Fabric8Objects::order).reversed())
                 .toList();
-        deleted.forEach(object -> client.resource(object)
+        deleted.forEach(object -> AnyName.resource(client, object)
                 .withPropagationPolicy(DeletionPropagation.BACKGROUND)
                 .delete());
         return new Pruned(deleted.size(), kept);

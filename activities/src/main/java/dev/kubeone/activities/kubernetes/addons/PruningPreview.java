@@ -1,6 +1,7 @@
 package dev.kubeone.activities.kubernetes.addons;
 
 import dev.kubeone.activities.kubernetes.api.ParallelQueries;
+import dev.kubeone.activities.kubernetes.objects.AnyName;
 import dev.kubeone.activities.kubernetes.objects.ApplySet;
 import dev.kubeone.activities.kubernetes.objects.Metadata;
 import dev.kubeone.model.facts.Leftover;
@@ -112,8 +113,11 @@ final class PruningPreview {
         var resources = client.genericKubernetesResources(version, parts[0]);
         return Optional.ofNullable(
                 parts.length == 2
-                        ? resources.withName(parts[1]).get()
-                        : resources.inNamespace(parts[1]).withName(parts[2]).get());
+                        ? resources.withName(AnyName.escaped(parts[1])).get()
+                        : resources
+                                .inNamespace(parts[1])
+                                .withName(AnyName.escaped(parts[2]))
+                                .get());
     }
 
     private boolean isUnwanted(HasMetadata object) {

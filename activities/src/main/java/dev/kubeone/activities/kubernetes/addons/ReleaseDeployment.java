@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes.addons;
 
+import dev.kubeone.activities.kubernetes.objects.AnyName;
 import dev.kubeone.helm.HelmChart;
 import dev.kubeone.helm.HelmClient;
 import dev.kubeone.helm.HelmRelease;
@@ -89,7 +90,7 @@ final class ReleaseDeployment implements HelmOperation.Work {
         ReleaseObjects.live(client, revision, leftBehind).stream()
                 .map(ReleaseObjects.Live::object)
                 .filter(object -> !UserData.isPossibleIn(object))
-                .forEach(object -> client.resource(object)
+                .forEach(object -> AnyName.resource(client, object)
                         .withPropagationPolicy(DeletionPropagation.BACKGROUND)
                         .delete());
     }

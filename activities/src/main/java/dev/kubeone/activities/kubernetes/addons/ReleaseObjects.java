@@ -1,6 +1,7 @@
 package dev.kubeone.activities.kubernetes.addons;
 
 import dev.kubeone.activities.kubernetes.api.ParallelQueries;
+import dev.kubeone.activities.kubernetes.objects.AnyName;
 import dev.kubeone.activities.kubernetes.objects.Metadata;
 import dev.kubeone.catalog.objects.KubeObject;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -68,7 +69,7 @@ final class ReleaseObjects {
                 .map(each -> ResourceDefinitionContext.fromApiResource(apiVersion, each))
                 .map(context -> client.genericKubernetesResources(context)
                         .inNamespace(namespace)
-                        .withName(name)
+                        .withName(AnyName.escaped(name))
                         .get());
     }
 

@@ -3,6 +3,7 @@ package dev.kubeone.activities.kubernetes.addons;
 import dev.kubeone.activities.kubernetes.addons.ReleaseObjects.Live;
 import dev.kubeone.activities.kubernetes.api.ApiCalls;
 import dev.kubeone.activities.kubernetes.api.ApiNames;
+import dev.kubeone.activities.kubernetes.objects.AnyName;
 import dev.kubeone.activities.kubernetes.objects.ApplySet;
 import dev.kubeone.activities.kubernetes.objects.Metadata;
 import dev.kubeone.activities.kubernetes.objects.ObjectComparison;
@@ -171,7 +172,7 @@ final class ReleasePruning {
                         managers.get(helm.getAsInt()).getManager()),
                 Map.of("op", "replace", "path", path + "/manager", "value", manager),
                 Map.of("op", "replace", "path", path + "/operation", "value", "Apply"));
-        client.resource(object)
+        AnyName.resource(client, object)
                 .patch(
                         PatchContext.of(PatchType.JSON),
                         client.getKubernetesSerialization().asJson(patch));
@@ -190,7 +191,7 @@ final class ReleasePruning {
                 .endMetadata()
                 .build();
         try {
-            client.resource(empty).fieldManager(manager).serverSideApply();
+            AnyName.apply(client, empty, new PatchContext.Builder().withFieldManager(manager));
         } catch (KubernetesClientException e) {
             if (e.getCode() != ApiCalls.UNPROCESSABLE) {
                 throw e;

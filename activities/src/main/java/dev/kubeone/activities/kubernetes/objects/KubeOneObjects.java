@@ -41,7 +41,7 @@ record KubeOneObjects(KubernetesClient client) {
     /** Does nothing for other objects, or after the first apply. */
     void takeOver(HasMetadata live, HasMetadata wanted) {
         if (mustRecreate(live, wanted)) {
-            client.resource(live).delete();
+            AnyName.resource(client, live).delete();
         } else if (isUntouched(live)) {
             takeOverFields(live);
         }
@@ -84,7 +84,7 @@ record KubeOneObjects(KubernetesClient client) {
         var patch = List.of(
                 replace("/metadata/managedFields", entries),
                 replace("/metadata/resourceVersion", live.getMetadata().getResourceVersion()));
-        client.resource(live)
+        AnyName.resource(client, live)
                 .patch(
                         PatchContext.of(PatchType.JSON),
                         client.getKubernetesSerialization().asJson(patch));

@@ -65,7 +65,7 @@ public final class Metadata {
                 .withFieldManager(MANAGER)
                 .build();
         try {
-            client.resource(object).patch(context, patch.toString());
+            AnyName.resource(client, object).patch(context, patch.toString());
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;

@@ -1,6 +1,5 @@
 package dev.kubeone.activities.kubernetes.objects;
 
-import dev.kubeone.activities.kubernetes.api.ApiNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -57,7 +56,7 @@ public final class ObjectApply {
             awaitDefinition(object);
         }
         try {
-            var before = client.resource(object).get();
+            var before = AnyName.resource(client, object).get();
             if (before != null) {
                 new KubeOneObjects(client).takeOver(before, object);
             }
@@ -75,10 +74,7 @@ public final class ObjectApply {
         var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WEBHOOK_SECONDS);
         while (true) {
             try {
-                return client.resource(object)
-                        .fieldManager(ApiNames.MANAGER)
-                        .forceConflicts()
-                        .serverSideApply();
+                return AnyName.apply(client, object);
             } catch (KubernetesClientException e) {
                 if (!String.valueOf(e.getMessage()).contains("failed calling webhook")
                         || System.nanoTime() > deadline) {

@@ -2,7 +2,6 @@ package dev.kubeone.activities.kubernetes.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.kubeone.activities.kubernetes.api.ApiNames;
 import dev.kubeone.model.plan.Difference;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -103,11 +102,7 @@ public final class ObjectComparison {
     }
 
     private HasMetadata dryRun(HasMetadata object) {
-        return client.resource(object)
-                .dryRun()
-                .fieldManager(ApiNames.MANAGER)
-                .forceConflicts()
-                .serverSideApply();
+        return AnyName.dryRun(client, object);
     }
 
     private @Nullable HasMetadata there() {
@@ -115,7 +110,9 @@ public final class ObjectComparison {
         if (known.isPresent()) {
             return client.getKubernetesSerialization().convertValue(known.get(), wanted.getClass());
         }
-        return Fabric8Objects.isServed(client, wanted) ? client.resource(wanted).get() : null;
+        return Fabric8Objects.isServed(client, wanted)
+                ? AnyName.resource(client, wanted).get()
+                : null;
     }
 
     private static JsonNode content(KubernetesSerialization serialization, HasMetadata object) {

@@ -35,6 +35,8 @@ public final class StepActivity implements DynamicActivity {
     private final RunLogs logs;
     private final StepTime time;
     private final HostOutages absences = new HostOutages();
+    private final Set<String> startingNode =
+            Operations.steps().filter(Step::startsNode).map(Step::name).collect(Collectors.toSet());
     private final Set<String> needingNode =
             Operations.steps().filter(Step::needsNode).map(Step::name).collect(Collectors.toSet());
 
@@ -55,7 +57,7 @@ public final class StepActivity implements DynamicActivity {
             var diagnosis = new StepDiagnosis(
                     () -> onHost ? faults(input.target(), log) : List.of(),
                     needingNode.contains(type),
-                    input.step().mayInterrupt(),
+                    input.step().mayInterrupt() || startingNode.contains(type),
                     time);
             var progress = new ActivityProgress(log, time, diagnosis);
             log.line("attempt " + execution.getInfo().getAttempt() + " of "

@@ -38,7 +38,7 @@ final class StepDiagnosis {
 
     /**
      * @param needsNode see {@link dev.kubeone.steps.step.Step#needsNode}
-     * @param interrupts whether the step itself stops services on the host
+     * @param interrupts whether the step itself stops or starts services on the host
      */
     StepDiagnosis(Supplier<List<Fault>> observer, boolean needsNode, boolean interrupts, StepTime time) {
         this.observer = observer;

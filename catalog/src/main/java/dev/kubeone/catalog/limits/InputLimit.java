@@ -18,7 +18,8 @@ public enum InputLimit {
     REFERENCED_FILE(8_000_000, "bytes", "A file that `file:` names"),
     DIRECTORY(32_000_000, "bytes", "The addons directory, or a local chart's"),
     DIRECTORY_FILES(2_000, "files", "The addons directory, or a local chart's"),
-    LOOP_ROUNDS(100_000, "rounds", "All `range` loops of an addon's file or named template, and one `until` or `seq`"),
+    LOOP_ITERATIONS(
+            100_000, "iterations", "All `range` loops of an addon's file or named template, and one `until` or `seq`"),
     RENDERED(32_000_000, "characters", "An addon's file after rendering"),
     DOCUMENT_VALUES(500_000, "values", "A document of an addon or a values file, with its aliases expanded"),
     HELM_VALUES(8_000_000, "bytes", "A Helm values file"),

@@ -29,19 +29,14 @@ public final class ImageMirror {
      * @throws OperatorException if a registry rejects the request or does not respond
      */
     public boolean copy(ImageCopy image) {
-        Registries.Source source;
-        try {
-            source = registries.source(image.from(), false);
-        } catch (IOException e) {
-            throw Registries.failure(e, image.from(), FailureKind.RUNTIME);
-        }
+        var source = read(image, () -> registries.source(image.from(), false));
         try {
             var to = registries.target(image.to(), insecure);
             var wanted = source.root().digest();
             if (wanted.equals(to.repository().digest(to.reference()))) {
                 return false;
             }
-            copy(source.repository(), source.root(), to.repository(), to.reference());
+            copy(image, source.repository(), source.root(), to.repository(), to.reference());
             var copied = to.repository().digest(to.reference());
             if (!wanted.equals(copied)) {
                 throw Registries.failure(
@@ -57,18 +52,33 @@ public final class ImageMirror {
     }
 
     /** Pushes a manifest after what it references, so clients never see a partial image. */
-    private static void copy(OciRepository from, OciManifest manifest, OciRepository to, String reference)
+    private static void copy(
+            ImageCopy image, OciRepository from, OciManifest manifest, OciRepository to, String reference)
             throws IOException {
         for (var each : manifest.manifests()) {
             var digest = each.path("digest").asText();
-            copy(from, from.manifest(digest), to, digest);
+            copy(image, from, read(image, () -> from.manifest(digest)), to, digest);
         }
         if (!manifest.isIndex()) {
             for (var blob : Stream.concat(Stream.of(manifest.config()), manifest.layers().stream())
                     .toList()) {
-                to.copyBlob(blob.path("digest").asText(), blob.path("size").asLong(), from);
+                var digest = blob.path("digest").asText();
+                to.copyBlob(digest, blob.path("size").asLong(), () -> read(image, () -> from.blob(digest)));
             }
         }
         to.put(reference, manifest);
+    }
+
+    private interface Request<T> {
+        T get() throws IOException;
+    }
+
+    /** Its failures name the source, whose login and limits differ from the target's. */
+    private static <T> T read(ImageCopy image, Request<T> request) {
+        try {
+            return request.get();
+        } catch (IOException e) {
+            throw Registries.failure(e, image.from(), FailureKind.RUNTIME);
+        }
     }
 }

@@ -74,8 +74,11 @@ record LocalDirectories(Path state, Path cache) {
         }
     }
 
-    /** Tries a write, because the server reports a full disk only as being unavailable. */
+    /** The server reports a full disk only as being unavailable. A write has the last word, because root has reserved space. */
     Optional<Failure> unwritable() {
+        if (state.toFile().getUsableSpace() > PROBE_BYTES && Files.isWritable(state)) {
+            return Optional.empty();
+        }
         var probe = state.resolve("probe-" + UUID.randomUUID());
         try (var out =
                 Files.newOutputStream(probe, StandardOpenOption.CREATE_NEW, StandardOpenOption.DELETE_ON_CLOSE)) {

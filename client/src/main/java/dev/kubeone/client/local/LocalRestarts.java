@@ -77,7 +77,7 @@ final class LocalRestarts {
                         "follow the run",
                         "",
                         "the local server had to move to " + current.address() + "; the run stays open",
-                        "run kubeone-client local stop, then kubeone-client watch");
+                        "run kubeone-client local stop, then find the run with kubeone-client list");
             }
             if (worker.isMissing()) {
                 worker.start(current, HostKind.of(console));

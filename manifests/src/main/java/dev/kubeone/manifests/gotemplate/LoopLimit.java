@@ -8,16 +8,17 @@ import java.util.Set;
 
 /** Bounds the loops of a template, because the engine's memory is outside the worker's heap and has no limit. */
 final class LoopLimit {
-    private static final String DECLARATION = "$kubeoneRounds := 0";
-    private static final String ROUND = "$kubeoneRounds = add1 $kubeoneRounds }}{{ if gt (int $kubeoneRounds) "
-            + InputLimit.LOOP_ROUNDS.most() + " }}{{ fail \"line %d: the loops take more than "
-            + InputLimit.LOOP_ROUNDS.text()
-            + "\" }}{{ end";
+    private static final String DECLARATION = "$kubeoneIterations := 0";
+    private static final String ITERATION =
+            "$kubeoneIterations = add1 $kubeoneIterations }}{{ if gt (int $kubeoneIterations) "
+                    + InputLimit.LOOP_ITERATIONS.most() + " }}{{ fail \"line %d: the loops take more than "
+                    + InputLimit.LOOP_ITERATIONS.text()
+                    + "\" }}{{ end";
     private static final Set<String> SEQUENCES = Set.of("until", "seq");
 
     private LoopLimit() {}
 
-    /** Adds a counter to the file and to each named template, and makes every round count. Lines keep their numbers. */
+    /** Adds a counter to the file and to each named template, and makes every iteration count. Lines keep their numbers. */
     static void apply(String text, Notes notes) {
         var tokens = Lexer.tokens(text);
         if (tokens.stream().noneMatch(token -> token.is("range") || isSequence(token))) {
@@ -39,7 +40,7 @@ final class LoopLimit {
         var first = action.get(0);
         var end = action.get(action.size() - 1).end();
         if (first.is("range")) {
-            notes.replace(end, end, " }}{{ " + ROUND.formatted(notes.line(first.start())));
+            notes.replace(end, end, " }}{{ " + ITERATION.formatted(notes.line(first.start())));
         } else if (first.is("define") || first.is("block")) {
             notes.replace(end, end, " }}{{ " + DECLARATION);
         }
@@ -47,10 +48,10 @@ final class LoopLimit {
             var number = action.get(n).text();
             if (isSequence(action.get(n - 1))
                     && number.matches("\\d+")
-                    && new BigInteger(number).compareTo(BigInteger.valueOf(InputLimit.LOOP_ROUNDS.most())) > 0) {
+                    && new BigInteger(number).compareTo(BigInteger.valueOf(InputLimit.LOOP_ITERATIONS.most())) > 0) {
                 notes.problem(
                         action.get(n).start(),
-                        "the sequence has more than " + InputLimit.LOOP_ROUNDS.text(),
+                        "the sequence has more than " + InputLimit.LOOP_ITERATIONS.text(),
                         "Use a smaller number");
             }
         }

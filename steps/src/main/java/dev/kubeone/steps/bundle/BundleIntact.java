@@ -1,7 +1,6 @@
 package dev.kubeone.steps.bundle;
 
 import dev.kubeone.model.plan.Blocker;
-import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.Problem;
@@ -36,7 +35,7 @@ final class BundleIntact implements Guard {
         return view.inspected(BundleReader.Absent.class).isPresent()
                 && Standing.of(view)
                         .filter(standing -> standing.requester().planOnly()
-                                || (standing.kind() == RunKind.RECONCILE
+                                || (standing.kind().repairsDrift()
                                         && view.desired().options().fix().isEmpty()))
                         .isPresent();
     }

@@ -14,6 +14,11 @@ import java.util.Set;
 /** Joins a control plane and its etcd member. Control planes join one at a time. */
 public final class JoinControlPlane implements HostStep<Join.Inputs>, ScriptStep {
     @Override
+    public boolean startsNode() {
+        return true;
+    }
+
+    @Override
     public String title() {
         return "join as a control plane";
     }

@@ -14,6 +14,11 @@ import java.util.Set;
 /** Joins a worker node. */
 public final class JoinWorker implements HostStep<Join.Inputs>, ScriptStep {
     @Override
+    public boolean startsNode() {
+        return true;
+    }
+
+    @Override
     public String title() {
         return "join as a worker";
     }

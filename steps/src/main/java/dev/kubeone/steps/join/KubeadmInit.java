@@ -30,6 +30,11 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
             PodPatches.Inputs patches) {}
 
     @Override
+    public boolean startsNode() {
+        return true;
+    }
+
+    @Override
     public String title() {
         return "kubeadm init";
     }

@@ -43,6 +43,11 @@ public interface Step<I extends Record> {
         return false;
     }
 
+    /** Whether the step makes its host a node, whose services are not expected to run before it ends. */
+    default boolean startsNode() {
+        return false;
+    }
+
     /**
      * Runs the step.
      *

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
@@ -95,7 +96,7 @@ public final class OciRepository {
     }
 
     /** Copies a blob unless this repository has it. The registry verifies the digest. */
-    public void copyBlob(String digest, long size, OciRepository from) throws IOException {
+    public void copyBlob(String digest, long size, Supplier<InputStream> source) throws IOException {
         var present =
                 authorized("blobs/" + digest, url -> http.open("HEAD", url, access.headers("Accept", "*/*"), LIMIT));
         if (present.statusCode() != 404) {
@@ -108,7 +109,7 @@ public final class OciRepository {
                 started.uri(), started.headers().firstValue("Location").orElse(""));
         var upload = Http.url(place + (place.getRawQuery() == null ? "?" : "&") + "digest=" + digest);
         // The token is fresh, so the content is sent once.
-        try (var content = from.blob(digest)) {
+        try (var content = source.get()) {
             var body = size == 0
                     ? BodyPublishers.noBody()
                     : BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> content), size);

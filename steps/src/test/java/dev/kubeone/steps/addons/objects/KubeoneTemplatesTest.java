@@ -72,9 +72,9 @@ class KubeoneTemplatesTest {
 
         assertThatThrownBy(
                         () -> render(NONE, "a: 1\n{{ range until 100000 }}{{ range until 100000 }}#{{ end }}{{ end }}"))
-                .hasMessageContaining("line 2: the loops take more than 100,000 rounds");
+                .hasMessageContaining("line 2: the loops take more than 100,000 iterations");
         assertThatThrownBy(() -> render(NONE, "{{ until 10000000000 | len }}"))
-                .hasMessageContaining("more than 100,000 rounds");
+                .hasMessageContaining("more than 100,000 iterations");
     }
 
     @Test

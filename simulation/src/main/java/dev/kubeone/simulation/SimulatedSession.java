@@ -48,7 +48,10 @@ final class SimulatedSession implements HostSession {
 
     @Override
     public CommandResult upload(Command command, Consumer<OutputStream> source) {
-        source.accept(OutputStream.nullOutputStream());
+        // Each host would read the whole bundle.
+        if (!command.name().equals("receive-blobs")) {
+            source.accept(OutputStream.nullOutputStream());
+        }
         return run(command);
     }
 

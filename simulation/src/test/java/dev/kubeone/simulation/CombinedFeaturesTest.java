@@ -1,38 +1,26 @@
 package dev.kubeone.simulation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.manifests.bundle.BlobDirectory;
-import dev.kubeone.manifests.bundle.BundleContents;
-import dev.kubeone.manifests.bundle.BundleLayout;
 import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.PackageSources;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.bundle.NeededImages;
-import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.testing.Seeds;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -84,7 +72,7 @@ class CombinedFeaturesTest {
 
         harness = new StepHarness(folder.resolve("hosts"));
         var before = cluster(OLD, metrics, virtualIp);
-        before = offline ? bundled(before, "debian-bookworm", "first") : before;
+        before = offline ? ExampleBundle.bundled(before, OLD, "debian-bookworm", folder.resolve("first")) : before;
         run(RunKind.INSTALL, before, ALL);
         harness.after(before);
 
@@ -96,7 +84,10 @@ class CombinedFeaturesTest {
                     .forEach(
                             host -> harness.fault(host.hostname(), "facts: {os.versionId: '13', os.codename: trixie}"));
         }
-        after = offline ? bundled(after, newSystem ? "debian-trixie" : "debian-bookworm", "second") : after;
+        after = offline
+                ? ExampleBundle.bundled(
+                        after, OLD, newSystem ? "debian-trixie" : "debian-bookworm", folder.resolve("second"))
+                : after;
         run(kind, after, options);
     }
 
@@ -167,38 +158,6 @@ class CombinedFeaturesTest {
                         .metricsServer(new Features.MetricsServer(metrics))
                         .build())
                 .apiEndpoint(virtualIp ? ReplaceHostsTest.VIRTUAL_IP : three.apiEndpoint())
-                .build();
-    }
-
-    /** Writes a bundle with what the manifest needs, also on its way from the old release. */
-    private KubeOneCluster bundled(KubeOneCluster manifest, String system, String name) throws IOException {
-        var blobs = new BlobDirectory(Files.createDirectories(folder.resolve(name)));
-        var desired = harness.view(RunKind.INSTALL, manifest, ALL).desired();
-        var versions =
-                Stream.of(OLD, manifest.versions().kubernetes()).distinct().toList();
-        var names = new TreeSet<>(
-                NeededImages.of(desired, release -> Optional.empty()).names());
-        names.addAll(NeededImages.ofRelease(manifest, OLD));
-        var images = new ArrayList<BundleContents.Image>();
-        for (var image : names) {
-            var blob = blobs.add(image.getBytes(UTF_8));
-            images.add(new BundleContents.Image(image, "manifest", blob, Map.of("amd64", List.of(blob))));
-        }
-        var items = new ArrayList<BundleContents.Item>();
-        for (var version : Stream.concat(versions.stream(), Stream.of(ContainerdVersion.ofNewClusters() + ".1"))
-                .toList()) {
-            var kind = versions.contains(version) ? BundleContents.Kind.kubernetes : BundleContents.Kind.containerd;
-            var file = kind + "_" + version + ".deb";
-            items.add(new BundleContents.Item(
-                    kind, file, system, "amd64", version, blobs.add((system + file).getBytes(UTF_8)), List.of()));
-        }
-        var file = folder.resolve(name + ".bundle");
-        var digest = BundleLayout.write(
-                new BundleContents(versions, List.of(system), List.of("amd64"), images, items), blobs, file);
-        var bundle = new PackageSources.Bundle(
-                file.toString(), digest, List.of(system), List.of("amd64"), List.of(), Map.of());
-        return manifest.toBuilder()
-                .packageSources(manifest.packageSources().with(bundle))
                 .build();
     }
 }

@@ -1,6 +1,7 @@
 package dev.kubeone.worker.rehearsal;
 
 import dev.kubeone.activities.run.Heartbeats;
+import dev.kubeone.manifests.bundle.BundleFile;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RehearsalOrder;
 import dev.kubeone.model.messages.RehearsalRequest;
@@ -41,7 +42,7 @@ public final class Rehearsals implements RehearseActivities {
     public Rehearsal rehearse(RehearsalOrder order) {
         var own = newDirectory();
         try (var alive = Heartbeats.of(Activity.getExecutionContext(), () -> "rehearsing")) {
-            return new RehearsedRun(withoutBundle(order), secrets, components, own).rehearsal();
+            return new RehearsedRun(simulable(order), secrets, components, own).rehearsal();
         } catch (OperatorException e) {
             throw FailureCodec.encode(e.failure(), null);
         } finally {
@@ -49,7 +50,22 @@ public final class Rehearsals implements RehearseActivities {
         }
     }
 
-    /** Simulated hosts have no disk to push to, so they download instead. */
+    static RehearsalOrder simulable(RehearsalOrder order) {
+        return usesBundle(order) ? order : withoutBundle(order);
+    }
+
+    /** Simulated hosts download instead if the bundle is not there or lacks their system, or the release that they start with. */
+    private static boolean usesBundle(RehearsalOrder order) {
+        var bundle = order.request().run().manifest().packageSources().bundle();
+        if (bundle == null || bundle.digest().isEmpty() || !Files.exists(Path.of(bundle.file()))) {
+            return false;
+        }
+        var contents = BundleFile.pinned(bundle.file(), bundle.digest()).contents();
+        return contents.systems().contains("debian-bookworm")
+                && contents.architectures().contains("amd64")
+                && new InitialState(order).version().stream().allMatch(contents.versions()::contains);
+    }
+
     private static RehearsalOrder withoutBundle(RehearsalOrder order) {
         var request = order.request();
         var run = request.run();

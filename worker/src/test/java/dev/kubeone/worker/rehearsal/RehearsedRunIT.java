@@ -35,6 +35,7 @@ import dev.kubeone.model.rehearsal.RehearsedStage;
 import dev.kubeone.model.rehearsal.RehearsedStep;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.StepState;
+import dev.kubeone.simulation.ExampleBundle;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.simulation.SimulatedWorld;
 import dev.kubeone.steps.addons.objects.Components;
@@ -42,6 +43,7 @@ import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.StepServices;
 import dev.kubeone.testing.Slow;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -317,6 +319,17 @@ class RehearsedRunIT {
                 hosts, look.observeApi(new ApiRequest(manifest, hosts, RunKind.UPGRADE, FileBundle.EMPTY)));
     }
 
+    @Test
+    void anUpgradeFromABundlePushesAndPrunes() throws IOException {
+        var manifest =
+                ExampleBundle.bundled(ExampleCluster.named("demo", "1.35.4", 1), "1.34.4", "debian-bookworm", folder);
+
+        var rehearsal = rehearse(RunKind.UPGRADE, manifest, "1.34.4", List.of(), Map.of(), RunOptions.NONE);
+
+        assertThat(step(rehearsal, "w-1/PushImages").endedAtMs())
+                .isLessThan(step(rehearsal, "w-1/PruneBundle").startedAtMs());
+    }
+
     private static RehearsedStep step(Rehearsal rehearsal, String id) {
         return rehearsal.stages().stream()
                 .flatMap(stage -> stage.steps().stream())
@@ -342,7 +355,8 @@ class RehearsedRunIT {
     }
 
     private Rehearsal rehearse(RehearsalOrder order) {
-        return new RehearsedRun(order, Secrets.WITHOUT_KEY, COMPONENTS, folder.resolve("own")).rehearsal();
+        return new RehearsedRun(Rehearsals.simulable(order), Secrets.WITHOUT_KEY, COMPONENTS, folder.resolve("own"))
+                .rehearsal();
     }
 
     private static RehearsalRequest request(

@@ -39,7 +39,7 @@ final class Adoptable implements Guard {
                     Ownership.renewal(view)
                             .orElse("check controlPlane.hosts, or repair the cluster with the tool that created it")));
         }
-        var ofHosts = view.hosts().stream()
+        var ofHosts = view.servingHosts().stream()
                 .filter(host -> host.facts().cluster().any())
                 .flatMap(host -> host(view, host).map(problem -> blocker(host.name(), problem)));
         return Stream.concat(cluster(view).map(problem -> blocker("", problem)), ofHosts)

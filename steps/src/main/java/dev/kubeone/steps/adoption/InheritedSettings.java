@@ -21,7 +21,7 @@ final class InheritedSettings implements Guard {
     }
 
     private static Stream<String> cipherSuites(ClusterView view) {
-        var components = view.hosts().stream()
+        var components = view.servingHosts().stream()
                 .flatMap(
                         host -> ADOPTION.kept(view, host).lost(ADOPTION.of(host).inherited()).stream()
                                 .filter(ADOPTION.kept(view, host)::isKubeOnesDefault))

@@ -31,7 +31,7 @@ public final class Ownership implements Guard {
 
     /** Returns the nodes that are not marked as part of the cluster. */
     public static List<HostView> unmarked(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> host.member() && host.facts().cluster().owner().isEmpty())
                 .toList();
     }

@@ -42,7 +42,7 @@ public final class TakeBackup implements ClusterStep<TakeBackup.Inputs> {
     /** Needed before any node changes its version. */
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {
-        var nodes = view.hosts().stream().map(HostView::node).filter(node -> node != null);
+        var nodes = view.servingHosts().stream().map(HostView::node).filter(node -> node != null);
         var moves = !view.facts().api().version().equals(view.version())
                 || nodes.anyMatch(node -> !node.kubeletVersion().equals(view.version()));
         return moves

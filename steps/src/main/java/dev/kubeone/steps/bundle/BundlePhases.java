@@ -25,7 +25,7 @@ public final class BundlePhases {
         var images = new PushImages();
         return Phase.of("push the bundle", List.of(), (view, outline) -> {
                     var stage = outline.stage("Push the bundle");
-                    var staying = view.staying().hosts();
+                    var staying = view.hosts();
                     var needsImages = STARTING_CONTAINERS.stream().anyMatch(view::fixes);
                     for (var host : BundleReader.hostsOf(view)) {
                         var getsPackages = view.fixes(DriftKind.repositories) && staying.contains(host);
@@ -47,7 +47,7 @@ public final class BundlePhases {
                         List.of(images),
                         (view, outline) -> outline.stage("Push images from the bundle")
                                 .eachHost(
-                                        view.hosts(),
+                                        view.servingHosts(),
                                         host -> images.needed(view, host).filter(any -> runsContainerd(view, host))))
                 .onNodes();
     }
@@ -71,7 +71,7 @@ public final class BundlePhases {
                     }
                     var observed = outline.observed();
                     outline.stage("Remove what earlier bundles and releases left")
-                            .eachHost(observed.staying().hosts(), host -> prune.planned(observed, host));
+                            .eachHost(observed.hosts(), host -> prune.planned(observed, host));
                 })
                 .when(view -> view.fixes(DriftKind.packages)
                         && (view.facts().api().reachable()

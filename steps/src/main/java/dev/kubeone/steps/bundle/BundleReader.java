@@ -26,7 +26,7 @@ public record BundleReader(Hosts hosts) {
     public ClusterView addedTo(ClusterView view) {
         var named = view.manifest().packageSources().bundle();
         if (named == null) {
-            var former = view.hosts().stream()
+            var former = view.servingHosts().stream()
                     .filter(host -> host.facts().files().containsKey(HostStock.MARKER))
                     .toList();
             return former.isEmpty() ? view : withStocks(view, former, BundleFacts.NO_IMAGES);
@@ -49,8 +49,7 @@ public record BundleReader(Hosts hosts) {
 
     /** Returns the hosts of the manifest and those that leave. */
     static List<HostView> hostsOf(ClusterView view) {
-        return Stream.concat(view.staying().hosts().stream(), view.leaving().stream())
-                .toList();
+        return Stream.concat(view.hosts().stream(), view.leaving().stream()).toList();
     }
 
     private record Reading(String host, Optional<HostStock> stock, Optional<Problem> problem) {}

@@ -48,8 +48,8 @@ public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs
         }
         return Need.of(this, "nodes must be initialized by the cloud controller manager")
                 .inputs(new Inputs(
-                        view.hosts().stream().map(HostView::name).toList(),
-                        view.hosts().stream().map(HostView::nodeName).toList(),
+                        view.servingHosts().stream().map(HostView::name).toList(),
+                        view.servingHosts().stream().map(HostView::nodeName).toList(),
                         WantedComponents.of(view.manifest()).stream()
                                 .filter(CheckCloudNodes::initialises)
                                 .flatMap(component -> component.ready().stream()

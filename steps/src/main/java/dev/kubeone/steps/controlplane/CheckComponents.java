@@ -42,8 +42,8 @@ public final class CheckComponents implements ClusterStep<CheckComponents.Inputs
     public Optional<PlannedStep> needed(ClusterView view) {
         return Need.of(this, "verify cluster health at the end of the run")
                 .inputs(new Inputs(
-                        view.hosts().stream().map(HostView::name).toList(),
-                        names(view.hosts()),
+                        view.servingHosts().stream().map(HostView::name).toList(),
+                        names(view.servingHosts()),
                         names(view.controlPlanes())))
                 .timeoutSeconds(900)
                 .attempts(3)

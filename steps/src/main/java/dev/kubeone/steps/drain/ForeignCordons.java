@@ -34,7 +34,7 @@ public final class ForeignCordons implements Guard {
 
     @Override
     public List<String> warnings(ClusterView view) {
-        var ours = view.hosts().stream()
+        var ours = view.servingHosts().stream()
                 .filter(host -> host.node() != null)
                 .map(host -> host.node().name())
                 .collect(Collectors.toSet());

@@ -42,7 +42,7 @@ public final class PodsMayLeave implements Guard {
     /** Considers only nodes that the run drains. */
     private Stream<Kept> kept(ClusterView view) {
         var forbidden = view.facts().api().safety().forbiddenPods();
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> host.node() != null && drained.test(view, host))
                 .flatMap(host -> forbidden.getOrDefault(host.nodeName(), List.of()).stream()
                         .map(why -> new Kept(host.name(), why)));

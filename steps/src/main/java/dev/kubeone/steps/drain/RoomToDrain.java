@@ -30,7 +30,7 @@ public final class RoomToDrain implements Guard {
                 .filter(RoomToDrain::acceptsPods)
                 .map(NodeFacts::name)
                 .toList();
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> nodes.size() > 1 && open.stream().allMatch(host.nodeName()::equals))
                 .filter(host -> drained.test(view, host))
                 .flatMap(host -> blocking(view, host.nodeName()))

@@ -19,13 +19,13 @@ public final class EndpointAddress implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         var endpoint = view.manifest().apiEndpoint().host();
-        var unknown = view.hosts().stream()
+        var unknown = view.servingHosts().stream()
                 .filter(host -> ENDPOINT.of(host).addresses().contains(""))
                 .map(host -> blocker(
                         host.name(),
                         "the host cannot resolve the API endpoint " + endpoint,
                         "add a DNS record for it, or an entry in /etc/hosts on every host"));
-        var own = view.hosts().stream()
+        var own = view.servingHosts().stream()
                 .filter(host -> !(host.controlPlane() && view.controlPlanes().size() == 1))
                 .filter(host -> addresses(host).matches("(.* )?(127[.]|::1( |$)).*"))
                 .map(host -> blocker(
@@ -38,7 +38,7 @@ public final class EndpointAddress implements Guard {
 
     @Override
     public List<String> warnings(ClusterView view) {
-        var hosts = view.hosts().stream()
+        var hosts = view.servingHosts().stream()
                 .filter(host -> !addresses(host).isEmpty())
                 .collect(Collectors.groupingBy(
                         EndpointAddress::addresses,

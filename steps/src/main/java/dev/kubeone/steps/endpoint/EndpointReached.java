@@ -74,7 +74,7 @@ public final class EndpointReached implements Guard {
     }
 
     private static Stream<HostView> bare(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> host.observed() && !host.facts().cluster().kubeletConf());
     }
 }

@@ -14,7 +14,7 @@ public final class EndpointUnused implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         return exists(view)
-                        || view.hosts().stream()
+                        || view.servingHosts().stream()
                                 .noneMatch(
                                         host -> EndpointCheck.ENDPOINT.of(host).apiResponds())
                 ? List.of()
@@ -28,7 +28,7 @@ public final class EndpointUnused implements Guard {
 
     private static boolean exists(ClusterView view) {
         return view.facts().api().reachable()
-                || view.hosts().stream()
+                || view.servingHosts().stream()
                         .anyMatch(host -> !host.facts().reachable()
                                 || host.facts().cluster().any());
     }

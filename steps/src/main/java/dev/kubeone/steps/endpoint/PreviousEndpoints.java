@@ -16,7 +16,7 @@ public final class PreviousEndpoints {
 
     /** Returns them as HOST:PORT. kubeadm's configuration is changed last, so an interrupted change is found again. */
     public static List<String> of(ClusterView view) {
-        var ofHosts = view.hosts().stream().flatMap(host -> on(view, host).stream());
+        var ofHosts = view.servingHosts().stream().flatMap(host -> on(view, host).stream());
         return Stream.concat(ofHosts, recorded(view).filter(endpoint -> !isWanted(view, endpoint)).stream())
                 .distinct()
                 .sorted()

@@ -43,7 +43,7 @@ public final class PortsOpen extends HostGuard {
 
     @Override
     public List<String> warnings(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> !host.member())
                 .flatMap(host -> tried(host, false).stream()
                         .map(unknown ->

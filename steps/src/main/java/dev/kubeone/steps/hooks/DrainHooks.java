@@ -26,7 +26,8 @@ public final class DrainHooks {
     public DrainHooks(ClusterView view, RunKind kind) {
         hooks = view.manifest().hooks();
         operation = kind.verb();
-        Stream.concat(view.hosts().stream(), view.leaving().stream()).forEach(host -> hosts.put(host.name(), host));
+        Stream.concat(view.servingHosts().stream(), view.leaving().stream())
+                .forEach(host -> hosts.put(host.name(), host));
     }
 
     public static Stream<Step<?>> steps() {

@@ -10,7 +10,7 @@ import java.util.List;
 final class TakenOver implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> host.facts().reachable() && !host.member())
                 .flatMap(host -> HostChecks.ALL.stream()
                         .flatMap(check -> check.takeover(view.manifest(), host))

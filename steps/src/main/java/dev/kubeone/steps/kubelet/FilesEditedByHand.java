@@ -14,7 +14,7 @@ public final class FilesEditedByHand implements Guard {
 
     @Override
     public List<String> warnings(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .flatMap(host -> host.facts().record().drifts().stream()
                         .filter(drift -> drift.kind() == FileDrift.Kind.changed
                                 && (drift.path().startsWith(MANIFESTS)

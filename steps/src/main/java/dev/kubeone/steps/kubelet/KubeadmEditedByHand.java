@@ -18,7 +18,7 @@ public final class KubeadmEditedByHand implements Guard {
         }
         lost.removeAll(new KubeadmConfig(view).settings());
         // The adoption has warned about KubeOne's defaults, which the hosts' drop-in files have replaced since.
-        if (view.hosts().stream()
+        if (view.servingHosts().stream()
                 .anyMatch(host -> AdoptionCheck.ADOPTION.of(host).fromKubeOne())) {
             lost.removeIf(setting -> setting.startsWith("kubelet.tlsCipherSuites:"));
         }

@@ -74,7 +74,7 @@ public final class LostSettings implements Guard {
     /** Hosts with the same losses share a sentence. */
     private Stream<String> losses(ClusterView view) {
         var hosts = new LinkedHashMap<List<String>, List<String>>();
-        for (var host : view.hosts()) {
+        for (var host : view.servingHosts()) {
             lost(view, host)
                     .collect(Collectors.groupingBy(
                             Setting::component,

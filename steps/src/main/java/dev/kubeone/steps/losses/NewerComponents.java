@@ -72,7 +72,7 @@ public final class NewerComponents implements Guard {
 
     /** A version in the manifest is the user's decision. */
     private static Optional<Problem> containerd(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host ->
                         view.manifest().packageSources().containerd().version().isEmpty())
                 .filter(host -> host.member()

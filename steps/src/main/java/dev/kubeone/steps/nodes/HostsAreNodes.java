@@ -23,8 +23,8 @@ public final class HostsAreNodes implements Guard {
         if (!view.facts().api().reachable()) {
             return List.of();
         }
-        var hosts = view.hosts().stream().map(HostView::nodeName).collect(Collectors.toSet());
-        var missing = view.hosts().stream()
+        var hosts = view.servingHosts().stream().map(HostView::nodeName).collect(Collectors.toSet());
+        var missing = view.servingHosts().stream()
                 .filter(host -> host.facts().reachable() && host.node() == null)
                 .filter(host -> host.member() || !joins)
                 .map(host -> host.member()
@@ -55,7 +55,7 @@ public final class HostsAreNodes implements Guard {
     /** Unmanaged worker nodes are not upgraded. */
     @Override
     public List<String> warnings(ClusterView view) {
-        var hosts = view.hosts().stream().map(HostView::nodeName).collect(Collectors.toSet());
+        var hosts = view.servingHosts().stream().map(HostView::nodeName).collect(Collectors.toSet());
         return view.facts().api().nodes().stream()
                 .filter(node -> !node.controlPlane() && !hosts.contains(node.name()))
                 .filter(node -> !view.unlisted().listed(node)) // skips the nodes of quarantined hosts

@@ -16,7 +16,9 @@ public final class MovedNodes implements Guard {
 
     @Override
     public List<String> warnings(ClusterView view) {
-        return view.hosts().stream().flatMap(host -> moved(host).stream()).toList();
+        return view.servingHosts().stream()
+                .flatMap(host -> moved(host).stream())
+                .toList();
     }
 
     private static Optional<String> moved(HostView host) {

@@ -25,7 +25,7 @@ public final class NodesReady implements Guard {
                     ? List.of()
                     : List.of(blocker("", problem(api.problem()), next(api.problem())));
         }
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> Quarantine.notReady(view, host))
                 .map(host -> blocker(host.nodeName(), why(host)))
                 .toList();

@@ -59,7 +59,7 @@ public record Quarantine(ClusterView view, Map<String, Failure> hosts) {
         if (dead.isEmpty()) {
             return none(view);
         }
-        var others = view.hosts().stream()
+        var others = view.servingHosts().stream()
                 .filter(host -> !dead.containsKey(host.name()))
                 .toList();
         return new Quarantine(view.only(others), dead);

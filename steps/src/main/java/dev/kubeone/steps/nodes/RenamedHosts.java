@@ -37,7 +37,7 @@ public final class RenamedHosts implements Guard {
     }
 
     private static Stream<HostView> renamed(ClusterView view) {
-        return view.hosts().stream().filter(HostView::renamed);
+        return view.servingHosts().stream().filter(HostView::renamed);
     }
 
     private static String why(HostView host) {

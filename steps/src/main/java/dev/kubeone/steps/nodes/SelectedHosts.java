@@ -30,7 +30,7 @@ public final class SelectedHosts implements Guard {
     public static ClusterView narrowed(ClusterView view) {
         return view.options(HostSelection.class).all()
                 ? view
-                : view.only(view.hosts().stream()
+                : view.only(view.servingHosts().stream()
                         .filter(host -> host.controlPlane() || includes(view, host))
                         .toList());
     }
@@ -45,7 +45,9 @@ public final class SelectedHosts implements Guard {
                         "no host in the manifest is called " + name,
                         "pass hostnames or addresses from the manifest"))
                 .toList();
-        if (!unknown.isEmpty() || selection.all() || view.hosts().stream().anyMatch(host -> includes(view, host))) {
+        if (!unknown.isEmpty()
+                || selection.all()
+                || view.servingHosts().stream().anyMatch(host -> includes(view, host))) {
             return unknown;
         }
         return List.of(blocker(

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 public final class UniqueIdentities implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
-        var hosts =
-                view.hosts().stream().filter(host -> host.facts().reachable()).toList();
+        var hosts = view.servingHosts().stream()
+                .filter(host -> host.facts().reachable())
+                .toList();
         return Stream.concat(
                         twice(hosts, "hostname", HostView::nodeName, "set the hostname in the manifest or on the host"),
                         twice(

@@ -82,7 +82,7 @@ public final class Inspections {
         var step = Route.of(view).firstCheck();
         if (step.isEmpty()
                 || !view.facts().api().reachable()
-                || !view.hosts().stream().allMatch(HostView::observed)) {
+                || !view.servingHosts().stream().allMatch(HostView::observed)) {
             return view;
         }
         var controlPlanes = view.controlPlanes().stream()
@@ -95,7 +95,7 @@ public final class Inspections {
                     controlPlanes,
                     api.credentialUsers(),
                     step.get(),
-                    view.hosts().stream().map(HostView::nodeName).toList(),
+                    view.servingHosts().stream().map(HostView::nodeName).toList(),
                     view.options(RunKind.RotateOptions.class).restartWorkloads()));
         }
     }

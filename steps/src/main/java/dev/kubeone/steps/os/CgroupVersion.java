@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 public final class CgroupVersion implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
-        var hosts = view.hosts().stream()
+        var hosts = view.servingHosts().stream()
                 .filter(host -> host.facts().machine().cgroupVersion() == 1)
                 .map(host -> host.name())
                 .collect(Collectors.joining(", "));

@@ -10,7 +10,7 @@ import java.util.List;
 public final class HostReachable implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> !host.facts().reachable())
                 .map(host -> blocker(host.name(), host.facts()))
                 .toList();

@@ -12,7 +12,7 @@ import java.util.List;
 public final class NamedOperatingSystem implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(NamedOperatingSystem::another)
                 .map(host -> host.name() + ": the manifest specifies "
                         + host.config().operatingSystem() + ", but the host runs "

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 final class UntestedSystem implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
-        var hosts = view.hosts().stream()
+        var hosts = view.servingHosts().stream()
                 .filter(host -> host.supported() && !host.member())
                 .filter(host -> !host.family().tested().contains(release(host)))
                 .collect(Collectors.groupingBy(

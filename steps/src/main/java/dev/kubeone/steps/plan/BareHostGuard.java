@@ -23,11 +23,11 @@ public record BareHostGuard(String name, BiFunction<ClusterView, HostView, Strea
     }
 
     private static boolean exists(ClusterView view) {
-        return view.facts().api().reachable() || view.hosts().stream().anyMatch(HostView::member);
+        return view.facts().api().reachable() || view.servingHosts().stream().anyMatch(HostView::member);
     }
 
     private <T> List<T> each(ClusterView view, BiFunction<String, Problem, T> report) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> !host.member())
                 .flatMap(host -> rule.apply(view, host).map(problem -> report.apply(host.name(), problem)))
                 .toList();

@@ -216,7 +216,7 @@ public final class ClusterView {
                 .anyMatch(host -> view(host, Role.CONTROL_PLANE).member());
     }
 
-    /** Whether one of the {@link #hosts} is one of the {@link #standIns}. */
+    /** Whether one of the {@link #servingHosts} is one of the {@link #standIns}. */
     public boolean standsIn(HostView host) {
         return host.controlPlane() && !manifest().controlPlane().hosts().contains(host.config());
     }
@@ -264,8 +264,13 @@ public final class ClusterView {
         return workers;
     }
 
-    /** Control planes first, in the manifest's order. */
+    /** Returns the manifest's hosts in its order, control planes first. None of them leaves. */
     public List<HostView> hosts() {
+        return servingHosts().stream().filter(host -> !standsIn(host)).toList();
+    }
+
+    /** Returns the {@link #hosts} and the {@link #standIns}, for whatever checks or configures the cluster before the removals. */
+    public List<HostView> servingHosts() {
         return Stream.concat(controlPlanes.stream(), workers.stream()).toList();
     }
 

@@ -48,7 +48,7 @@ public abstract class HostGuard implements Guard {
 
     @Override
     public final List<Blocker> blockers(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> host.facts().reachable())
                 .flatMap(host -> check(view, host).map(problem -> blocker(host.name(), problem)).stream())
                 .toList();

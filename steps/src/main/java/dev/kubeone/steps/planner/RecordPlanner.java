@@ -50,7 +50,7 @@ final class RecordPlanner {
         var applies = applies(outline);
         var controlPlanes = usable(Stream.concat(
                 view.controlPlanes().stream(), view.leaving().stream().filter(HostView::controlPlane)));
-        var unmarked = usable(view.hosts().stream()).stream()
+        var unmarked = usable(view.servingHosts().stream()).stream()
                 .filter(host -> id.isEmpty()
                         || !RecordCheck.RECORD.marks(host.facts()).idText().equals(id))
                 .toList();

@@ -29,7 +29,7 @@ public final class SameCluster implements Guard {
                 && !standing.get().kind().needs(RunKind.Facts.BACKUP)) {
             return List.of(blocker("", replaced("the hosts run", view.manifest().name(), id, expected)));
         }
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .flatMap(host -> problem(observed, id, host).map(problem -> blocker(host.name(), problem)).stream())
                 .toList();
     }

@@ -23,7 +23,7 @@ final class Diagnosis {
     }
 
     List<Defect> defects() {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> host.observed() && !view.standsIn(host))
                 .flatMap(host -> defect(host).stream())
                 .toList();
@@ -85,7 +85,7 @@ final class Diagnosis {
             return List.of();
         }
         var cluster = etcd.get();
-        var listed = view.hosts().stream()
+        var listed = view.servingHosts().stream()
                 .flatMap(host -> cluster.member(host).stream())
                 .toList();
         return cluster.members().stream()
@@ -107,7 +107,7 @@ final class Diagnosis {
 
     /** The new host would inherit the addresses of the Node. */
     private boolean hasNewHost(NodeFacts node) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .anyMatch(host -> host.observed()
                         && !host.member()
                         && host.nodeName().equals(node.name())

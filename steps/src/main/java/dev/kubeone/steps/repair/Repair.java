@@ -111,7 +111,7 @@ public final class Repair {
     }
 
     private Optional<HostView> hostOf(String node) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> host.nodeName().equals(node))
                 .findFirst();
     }
@@ -131,7 +131,7 @@ public final class Repair {
 
     /** A reachable host that is being removed keeps its Node until it has been reset. */
     private Stream<String> nodes() {
-        var kept = Stream.concat(view.hosts().stream(), view.leaving().stream())
+        var kept = Stream.concat(view.servingHosts().stream(), view.leaving().stream())
                 .filter(host -> host.member()
                         && defects.stream().noneMatch(defect -> defect.host().equals(host)))
                 .map(HostView::nodeName)

@@ -11,7 +11,7 @@ public final class RepairFirst implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         var repair = new Repair(view);
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .flatMap(host -> repair.problem(host).map(problem -> blocker(host.name(), problem)).stream())
                 .toList();
     }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class ContainerdSettings implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> !host.member() && !found(host).isEmpty())
                 .map(host -> blocker(
                         host.name(),
@@ -31,7 +31,7 @@ public final class ContainerdSettings implements Guard {
     }
 
     private static Stream<String> leavingVersion1(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host ->
                         host.member() && host.facts().software().containerd().startsWith("1."))
                 .filter(host -> ContainerdVersion.wanted(view, host).startsWith("2"))
@@ -41,7 +41,7 @@ public final class ContainerdSettings implements Guard {
     }
 
     private static Stream<String> unmanaged(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> host.member() && !found(host).isEmpty())
                 .map(host -> host.name() + ": " + ContainerdConfig.PATH + " sets " + found(host)
                         + "; the manifest's containerd settings are not applied to it until these settings are moved to a"

@@ -57,10 +57,10 @@ public final class ClusterFindings {
         EtcdQuota.nearlyFull(view)
                 .ifPresent(problem -> cluster.found(
                         "etcd-quota", DriftKind.etcd, PlannedStep.CLUSTER, problem.why(), problem.next()));
-        view.hosts().forEach(cluster::host);
+        view.servingHosts().forEach(cluster::host);
         if (view.facts().api().reachable()) {
-            view.hosts().stream().filter(HostView::member).forEach(cluster::node);
-            view.hosts().stream().filter(HostView::member).forEach(cluster::cordon);
+            view.servingHosts().stream().filter(HostView::member).forEach(cluster::node);
+            view.servingHosts().stream().filter(HostView::member).forEach(cluster::cordon);
             view.controlPlanes().stream().filter(HostView::member).forEach(cluster::etcd);
             view.unlisted().nodes().forEach(cluster::unknown);
             view.facts().api().symptoms().forEach(cluster::symptom);

@@ -30,7 +30,7 @@ public final class ComponentChecks {
             var ready = READINESS.planned(
                     view, set -> deploys(outline, set) || (!joined.isEmpty() && network.equals(Optional.of(set))));
             outline.stage("Check the deployed components").lane("cluster").add(ready);
-            var hosts = view.hosts().stream()
+            var hosts = view.servingHosts().stream()
                     .filter(host -> joined.contains(host.name())
                             || (everywhere && host.ready() && host.facts().reachable()));
             checkPolicies(view, hosts.toList(), outline);

@@ -33,7 +33,7 @@ public final class EndpointChange {
         return !PreviousEndpoints.of(view).isEmpty()
                 && view.facts().api().reachable()
                 && view.firstControlPlane().isPresent()
-                && view.hosts().stream().allMatch(HostView::observed)
+                && view.servingHosts().stream().allMatch(HostView::observed)
                 && !Ownership.isForeign(view);
     }
 
@@ -98,6 +98,6 @@ public final class EndpointChange {
     }
 
     private static List<HostView> nodes(ClusterView view) {
-        return view.hosts().stream().filter(HostView::member).toList();
+        return view.servingHosts().stream().filter(HostView::member).toList();
     }
 }

@@ -66,7 +66,7 @@ public final class LeavingHosts {
         var added = removed().isEmpty()
                 ? Set.<String>of()
                 : Set.copyOf(view.facts().former().added());
-        var earlier = view.hosts().stream().filter(host -> host.member() && added.contains(host.name()));
+        var earlier = view.servingHosts().stream().filter(host -> host.member() && added.contains(host.name()));
         return Stream.concat(view.without(successors()).joining().stream(), earlier)
                 .toList();
     }

@@ -20,7 +20,7 @@ public final class ReturnsAfterReboot implements Guard {
 
     @Override
     public List<Blocker> blockers(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> host.observed() && host.member() && rebooted.test(host))
                 .flatMap(host -> problems(view, host).map(problem -> blocker(host.name(), problem)))
                 .toList();

@@ -17,7 +17,7 @@ record Component(String name, String where, KubernetesVersion version) {
     static List<Component> of(ClusterView view) {
         var kubelets = view.facts().api().nodes().stream()
                 .flatMap(node -> component(KUBELET, node.name(), node.kubeletVersion()).stream());
-        return Stream.concat(view.hosts().stream().flatMap(Component::staticPods), kubelets)
+        return Stream.concat(view.servingHosts().stream().flatMap(Component::staticPods), kubelets)
                 .toList();
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
 public final class SameVersion implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .filter(host -> host.facts().reachable() && host.member())
                 .filter(host -> !version(host).equals(view.version())
                         // A manually replaced kubelet on a node of this version is drift, which the run fixes.

@@ -94,7 +94,7 @@ public final class SkewPolicy implements Guard {
 
     /** Checks each hop. Kubelets on the manifest's hosts are upgraded along the path; other kubelets are not. */
     private void onTheWay(UpgradePath path, ClusterView view, Component newest, List<Blocker> blockers) {
-        var ours = view.hosts().stream().map(HostView::nodeName).toList();
+        var ours = view.servingHosts().stream().map(HostView::nodeName).toList();
         Component.of(view).stream()
                 .filter(component -> component.name().equals(Component.KUBELET))
                 .filter(component -> newest.version().minorsAheadOf(component.version()) <= MOST_BEHIND_KUBELET)

@@ -82,7 +82,7 @@ public record UpgradePath(List<Hop> hops, List<Integer> unknown) {
     }
 
     private static Optional<Integer> oldestKubelet(ClusterView view) {
-        return view.hosts().stream()
+        return view.servingHosts().stream()
                 .flatMap(host -> Stream.of(
                         host.facts().software().kubelet(),
                         host.node() == null ? "" : host.node().kubeletVersion()))

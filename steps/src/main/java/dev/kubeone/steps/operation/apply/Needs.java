@@ -18,8 +18,8 @@ public record Needs(boolean creates, boolean upgrades, boolean joins) {
         var creates = view.controlPlanes().stream().noneMatch(Needs::whole);
         return new Needs(
                 creates,
-                !creates && view.hosts().stream().anyMatch(host -> whole(host) && moves(view, host)),
-                view.hosts().stream().anyMatch(host -> host.facts().reachable() && !host.member()));
+                !creates && view.servingHosts().stream().anyMatch(host -> whole(host) && moves(view, host)),
+                view.servingHosts().stream().anyMatch(host -> host.facts().reachable() && !host.member()));
     }
 
     /** Returns the dominant kind of run, which labels the plan of an {@code apply}. */

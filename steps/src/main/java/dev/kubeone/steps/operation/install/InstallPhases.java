@@ -74,14 +74,14 @@ public final class InstallPhases {
         var network = new CheckPodNetwork();
         var steps = List.<Step<?>>of(cloudNodes, readiness, components, network, new CheckNetworkPolicy());
         return Phase.of("check the cluster", steps, (view, outline) -> {
-            if (!outline.isEmpty() || !view.hosts().stream().allMatch(InstallPhases::ready)) {
+            if (!outline.isEmpty() || !view.servingHosts().stream().allMatch(InstallPhases::ready)) {
                 var stage = outline.stage("Check the cluster");
                 stage.lane("cluster")
                         .needed(view, List.of(cloudNodes))
                         .add(readiness.needed(view))
                         .needed(view, List.of(components));
-                stage.eachHost(view, view.hosts(), List.of(network));
-                ComponentChecks.checkPolicies(view, view.hosts(), outline);
+                stage.eachHost(view, view.servingHosts(), List.of(network));
+                ComponentChecks.checkPolicies(view, view.servingHosts(), outline);
             }
         });
     }

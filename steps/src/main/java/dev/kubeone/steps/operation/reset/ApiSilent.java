@@ -9,7 +9,7 @@ import java.util.List;
 public final class ApiSilent implements Guard {
     @Override
     public List<String> warnings(ClusterView view) {
-        return view.facts().api().reachable() || view.hosts().stream().noneMatch(HostView::member)
+        return view.facts().api().reachable() || view.servingHosts().stream().noneMatch(HostView::member)
                 ? List.of()
                 : List.of(
                         "the Kubernetes API is unavailable, so pods are not evicted, and Node objects and cloud volumes are left unchanged");

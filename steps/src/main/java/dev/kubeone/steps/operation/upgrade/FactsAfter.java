@@ -40,7 +40,7 @@ final class FactsAfter {
     }
 
     private ClusterFacts facts() {
-        var views = at.hosts().stream().collect(Collectors.toMap(HostView::name, view -> view));
+        var views = at.servingHosts().stream().collect(Collectors.toMap(HostView::name, view -> view));
         var hosts = at.facts().hosts().stream()
                 .map(facts -> views.containsKey(facts.host()) ? host(views.get(facts.host())) : facts)
                 .toList();
@@ -120,7 +120,7 @@ final class FactsAfter {
     }
 
     private ApiFacts api(ApiFacts now) {
-        var ours = at.hosts().stream().map(HostView::nodeName).collect(Collectors.toSet());
+        var ours = at.servingHosts().stream().map(HostView::nodeName).collect(Collectors.toSet());
         var nodes = now.nodes().stream()
                 .map(node -> release.upgradesKubelets() && ours.contains(node.name()) ? moved(node) : node)
                 .toList();

@@ -126,7 +126,7 @@ public final class UpgradePhases {
         var serving = new ApproveServingCertificate();
         return Phase.of("apply the hosts' settings", List.of(files, settings, serving, GATE), (view, outline) -> {
                     var lane = outline.stage("Apply the settings of the hosts").lane("hosts, one by one");
-                    for (var host : view.hosts()) {
+                    for (var host : view.servingHosts()) {
                         var steps = new ArrayList<>(
                                 files.needed(view, host).stream().toList());
                         if (!ConfigureKubelet.lacksCloudFlag(view, host)) {
@@ -151,7 +151,7 @@ public final class UpgradePhases {
                     var releases = releases(view);
                     var versions = releases.stream().map(Release::version).collect(Collectors.joining(", "));
                     var stage = outline.stage("Find all versions on the upgrade path: " + versions);
-                    for (var host : view.hosts()) {
+                    for (var host : view.servingHosts()) {
                         var lane = stage.lane(host.name());
                         for (var release : releases) {
                             var at = view.to(release.version());
@@ -178,7 +178,7 @@ public final class UpgradePhases {
                             var where = all ? "all hosts" : "the control planes";
                             var stage = outline.stage(
                                     "Fetch " + release.version() + " on " + where + ", back up the cluster", release);
-                            for (var host : all ? view.hosts() : view.controlPlanes()) {
+                            for (var host : all ? view.servingHosts() : view.controlPlanes()) {
                                 var lane = stage.lane(host.name());
                                 if (all) {
                                     lane.needed(view, host, List.of(podRange))

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The Node objects of a simulated cluster. */
@@ -43,6 +44,11 @@ record SimulatedNodes(ClusterStore store) implements Nodes {
         var there = store.cluster().node(node).isPresent();
         store.change(record -> record.withNodes(ClusterStore.without(record.nodes(), node)));
         return there;
+    }
+
+    @Override
+    public Set<String> names() {
+        return store.cluster().facts().nodes().stream().map(NodeFacts::name).collect(Collectors.toSet());
     }
 
     /** Node leases are not simulated. */

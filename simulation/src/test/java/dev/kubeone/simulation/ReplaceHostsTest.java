@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.manifest.StaticWorkers;
 import dev.kubeone.model.manifest.Versions;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.DriftKind;
@@ -156,6 +157,45 @@ class ReplaceHostsTest {
         assertThat(rules.get("new-w-1/ConfigureFirewall"))
                 .contains("198.51.100.11")
                 .doesNotContain("192.0.2.");
+    }
+
+    @Test
+    void aNodeWhoseRemovalIsSkippedKeepsItsFirewallRules() {
+        var harness = installed(OLD);
+        harness.fault("cp-1", "facts: {check.firewall: \"active\\tufw\"}");
+        var manifest =
+                OLD.toBuilder().staticWorkers(new StaticWorkers(List.of())).build();
+
+        harness.runAll(
+                manifest,
+                harness.plan(RunKind.APPLY, manifest, REMOVE)
+                        .steps()
+                        .filter(step -> !step.host().equals("w-2"))
+                        .toList());
+
+        assertThat(harness.variable("cp-1", "ConfigureFirewall", "FIREWALL_RULES"))
+                .contains("host 192.0.2.15\n")
+                .doesNotContain("192.0.2.14");
+    }
+
+    @Test
+    void nodesThatLeaveAreCordonedBeforeAnUpgradeDrainsOthers() {
+        var harness = installed(ExampleCluster.named("demo", "1.34.4", 3));
+
+        var plan = harness.plan(RunKind.APPLY, ExampleCluster.named("demo", "1.35.4", 2), REMOVE);
+
+        assertThat(plan.steps().map(PlannedStep::id).filter(id -> id.matches("w-.*/(Cordon|Drain)Node")))
+                .containsExactly("w-3/CordonNode", "w-1/DrainNode", "w-2/DrainNode", "w-3/DrainNode");
+    }
+
+    @Test
+    void theAddressOfAControlPlaneLeavesWithIt() {
+        var plan = installed(OLD).plan(RunKind.APPLY, NEW, REMOVE);
+
+        assertThat(plan.steps()
+                        .filter(step -> step.name().equals("RemoveNode"))
+                        .map(step -> step.inputs().getOrDefault("SERVER_NAMES", "")))
+                .containsExactly("192.0.2.11", "192.0.2.12", "192.0.2.13", "", "");
     }
 
     @Test

@@ -117,6 +117,15 @@ final class StepHarness {
                 .toList();
     }
 
+    /** Returns an input of the host's last job of that name. */
+    String variable(String host, String job, String name) {
+        return cluster("demo").node(host).orElseThrow().host().jobs().stream()
+                .filter(entry -> entry.name().equals(job))
+                .reduce((earlier, later) -> later)
+                .orElseThrow()
+                .variable(name);
+    }
+
     ClusterModel cluster(String name) {
         return world.cluster(name);
     }

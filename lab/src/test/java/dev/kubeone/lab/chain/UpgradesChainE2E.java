@@ -16,7 +16,7 @@ class UpgradesChainE2E extends Chain {
                 new InstallHardened(),
                 new UpgradeToNewest(),
                 new LoseImages(),
-                new AddHostFromBundle(),
+                new ReplaceHostFromBundle(),
                 new RecoverBehindAirGap(),
                 new ResetWithKilledWorkers());
     }

@@ -10,13 +10,18 @@ import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Updates only the firewall rules of a host, while other hosts join and leave. Otherwise, {@code PrepareOs} maintains them. */
 public final class ConfigureFirewall implements HostStep<ConfigureFirewall.Inputs>, ScriptStep {
 
-    /** @param firewallRules see {@link FirewallRules} */
-    public record Inputs(String firewallRules) {}
+    /**
+     * @param firewallRules see {@link FirewallRules}
+     * @param leaving lines of a node's name and one of its rules, which stays if the node's removal was skipped
+     */
+    public record Inputs(String firewallRules, Optional<String> leaving) {}
 
     @Override
     public String title() {
@@ -26,15 +31,25 @@ public final class ConfigureFirewall implements HostStep<ConfigureFirewall.Input
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         return ManagedFiles.differing(host, FirewallRules.PATH, FirewallRules.of(view, host))
-                .flatMap(any -> planned(view, host, "it does not allow traffic from all of the cluster's hosts"));
+                .flatMap(any ->
+                        planned(view, host, "it does not allow traffic from all of the cluster's hosts", List.of()));
     }
 
-    /** Plans the step for a host with a managed firewall, whatever was observed. */
-    public Optional<PlannedStep> planned(ClusterView view, HostView host, String reason) {
+    /**
+     * Plans the step for a host with a managed firewall, whatever was observed.
+     *
+     * @param removed the hosts that earlier steps remove
+     */
+    public Optional<PlannedStep> planned(ClusterView view, HostView host, String reason, List<HostView> removed) {
+        var leaving = removed.stream()
+                .flatMap(node -> FirewallRules.from(node.config()).map(rule -> node.nodeName() + " " + rule))
+                .collect(Collectors.joining("\n"));
         var rules = FirewallRules.of(view, host);
         return rules.isEmpty()
                 ? Optional.empty()
-                : Need.of(this, host, reason).inputs(new Inputs(rules)).planned();
+                : Need.of(this, host, reason)
+                        .inputs(new Inputs(rules, Optional.of(leaving).filter(any -> !removed.isEmpty())))
+                        .planned();
     }
 
     @Override
@@ -44,6 +59,19 @@ public final class ConfigureFirewall implements HostStep<ConfigureFirewall.Input
 
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
+        var kept =
+                inputs.leaving().map(rules -> ofExistingNodes(context, rules)).orElse("");
+        return context.runJob(script(""), new Inputs(inputs.firewallRules() + kept, Optional.empty()));
+    }
+
+    private static String ofExistingNodes(StepContext context, String rules) {
+        try (var api = context.api()) {
+            var nodes = api.nodes().names();
+            return rules.lines()
+                    .map(line -> line.split(" ", 2))
+                    .filter(line -> nodes.contains(line[0]))
+                    .map(line -> line[1] + "\n")
+                    .collect(Collectors.joining());
+        }
     }
 }

@@ -30,9 +30,7 @@ public final class FirewallRules {
                 || FIREWALL.of(host).active().isEmpty()) {
             return "";
         }
-        var hosts = view.withLeavingHosts().hosts().stream()
-                .flatMap(FirewallRules::addresses)
-                .map(address -> "host " + address);
+        var hosts = view.withLeavingHosts().hosts().stream().flatMap(FirewallRules::from);
         var network = manifest.clusterNetwork();
         var pods = Stream.of(network.podSubnet(), network.podSubnetIPv6())
                 .filter(subnet -> !subnet.isEmpty())
@@ -48,8 +46,11 @@ public final class FirewallRules {
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    private static Stream<String> addresses(HostConfig host) {
+    /** Returns the rules that allow the traffic from a host. */
+    static Stream<String> from(HostConfig host) {
         return Stream.concat(Stream.of(host.privateAddress(), host.publicAddress()), host.ipv6Addresses().stream())
-                .filter(address -> IpAddress.parse(address).isPresent());
+                .filter(address -> IpAddress.parse(address).isPresent())
+                .distinct()
+                .map(address -> "host " + address);
     }
 }

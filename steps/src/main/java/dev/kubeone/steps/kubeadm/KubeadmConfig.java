@@ -285,7 +285,7 @@ public final class KubeadmConfig {
     }
 
     /** Returns the SANs of the API server certificate. The loopback names are for kubeone's tunnels. */
-    private Set<String> names() {
+    public Set<String> names() {
         var names = new LinkedHashSet<String>();
         names.add(manifest.apiEndpoint().host());
         if (manifest.apiEndpoint().builtIn()) {

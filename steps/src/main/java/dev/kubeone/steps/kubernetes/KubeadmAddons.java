@@ -17,7 +17,7 @@ public interface KubeadmAddons {
     List<Difference> differences(String version);
 
     /**
-     * Compares kube-proxy's configuration with these fields. Returns nothing if kube-proxy is absent, because another
+     * Compares kube-proxy's configuration with these fields, and reports its proxy variables. Returns nothing if kube-proxy is absent, because another
      * component replaces it.
      *
      * @param wanted KubeProxyConfiguration fields from {@code KubeProxyDocument.stated}
@@ -25,11 +25,14 @@ public interface KubeadmAddons {
     List<Difference> kubeProxyDifferences(Map<String, Object> wanted);
 
     /**
-     * Merges these fields into kube-proxy's configuration and restarts its pods. Returns whether anything changed.
+     * Merges these fields into kube-proxy's configuration, removes its proxy variables and restarts its pods. Returns whether anything changed.
      *
      * @param removed JSON pointers of the fields that return to their defaults
      */
     boolean configureKubeProxy(Map<String, Object> wanted, List<String> removed);
+
+    /** Removes names from the API server's {@code certSANs} in kubeadm's configuration, and changes nothing else in it. */
+    void removeServerNames(List<String> names);
 
     /**
      * Returns user changes to the objects that kubeadm replaces during an upgrade, as input for {@code kubectl apply

@@ -30,6 +30,8 @@ public interface Nodes {
      */
     boolean remove(String node);
 
+    Set<String> names();
+
     /**
      * Returns the last heartbeat of each node that stopped reporting and could receive this node's pods or runs other
      * pods of its workloads. Kubernetes reports such a node as Ready for 50 seconds and evicts its pods 5 minutes

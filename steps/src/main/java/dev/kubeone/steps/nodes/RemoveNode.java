@@ -2,16 +2,21 @@ package dev.kubeone.steps.nodes;
 
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Deletes the Node object of a host that is removed from the cluster. */
 public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
-    public record Inputs(String node) {}
+    /** @param serverNames the addresses of a control plane that leaves, which future API server certificates must not have */
+    public record Inputs(String node, Optional<List<String>> serverNames) {}
 
     @Override
     public String title() {
@@ -29,11 +34,22 @@ public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
         return host.node() == null
                 ? Optional.empty()
                 : Need.of(this, host, "the cluster still has node " + host.nodeName())
-                        .inputs(new Inputs(host.nodeName()))
+                        .inputs(new Inputs(host.nodeName(), serverNames(view, host)))
                         .timeoutSeconds(60)
                         .attempts(3)
                         .skippable()
                         .planned();
+    }
+
+    private static Optional<List<String>> serverNames(ClusterView view, HostView host) {
+        var wanted = new KubeadmConfig(view).names();
+        return Optional.of(
+                        Stream.of(host.config().publicAddress(), host.config().privateAddress())
+                                .map(name -> name.toLowerCase(Locale.ROOT))
+                                .filter(name -> host.controlPlane() && !wanted.contains(name))
+                                .distinct()
+                                .toList())
+                .filter(names -> !names.isEmpty());
     }
 
     /** Plans the step for the Node of another host, or for one that could not be observed. */
@@ -41,7 +57,7 @@ public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
         return Need.of(this, on, reason)
                 .title("remove node " + node)
                 .after(node)
-                .inputs(new Inputs(node))
+                .inputs(new Inputs(node, Optional.empty()))
                 .timeoutSeconds(60)
                 .attempts(10)
                 .planned();
@@ -50,6 +66,7 @@ public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
         try (var api = context.api()) {
+            inputs.serverNames().ifPresent(api.kubeadmAddons()::removeServerNames);
             var removed = api.nodes().remove(inputs.node());
             return new StepResult(removed, removed ? "node removed" : "already removed", 0);
         }

@@ -1,12 +1,15 @@
 package dev.kubeone.activities.kubernetes.kubeadm;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.activities.kubernetes.api.ApiCalls;
 import dev.kubeone.activities.kubernetes.api.ApiNames;
+import dev.kubeone.activities.kubernetes.api.ConflictRetry;
 import dev.kubeone.activities.kubernetes.api.ParallelQueries;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.kubernetes.KubeadmAddons;
 import dev.kubeone.steps.kubernetes.KubeadmObject;
+import dev.kubeone.steps.render.Yaml;
 import dev.kubeone.steps.step.Reads;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -20,6 +23,8 @@ import java.util.stream.Stream;
 
 /** Checks and configures the objects that kubeadm deploys. */
 public record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
+    private static final String CONFIGURATION = "ClusterConfiguration";
+
     @Override
     public List<Difference> differences(String version) {
         return api.call("check the objects managed by kubeadm", client -> {
@@ -81,6 +86,31 @@ public record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
     @Override
     public boolean configureKubeProxy(Map<String, Object> wanted, List<String> removed) {
         return api.call("configure kube-proxy", client -> new KubeProxySettings(client).bring(wanted, removed));
+    }
+
+    @Override
+    public void removeServerNames(List<String> names) {
+        api.call(
+                "update kubeadm's configuration",
+                client -> ConflictRetry.change(() -> removeServerNames(client, names)));
+    }
+
+    static boolean removeServerNames(KubernetesClient client, List<String> names) {
+        var map = client.configMaps()
+                .inNamespace(ApiNames.SYSTEM)
+                .withName("kubeadm-config")
+                .get();
+        var text = map == null ? null : map.getData().get(CONFIGURATION);
+        if (map == null || text == null) {
+            return false;
+        }
+        var tree = Yaml.read(text);
+        if (tree.at("/apiServer/certSANs") instanceof ArrayNode all) {
+            all.removeIf(name -> names.contains(name.asText()));
+            map.getData().put(CONFIGURATION, client.getKubernetesSerialization().asYaml(tree));
+            client.resource(map).update();
+        }
+        return true;
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Nodes} with the Fabric8 client. */
@@ -31,6 +32,15 @@ public record Fabric8Nodes(ApiCalls api) implements Nodes {
         return api.call(
                 "remove node " + node,
                 client -> !client.nodes().withName(node).delete().isEmpty());
+    }
+
+    @Override
+    public Set<String> names() {
+        return api.call(
+                "list the nodes",
+                client -> client.nodes().list().getItems().stream()
+                        .map(node -> node.getMetadata().getName())
+                        .collect(Collectors.toSet()));
     }
 
     @Override

@@ -32,6 +32,7 @@ final class ApplyPhases {
                 BundlePhases.pushBundle().when(ApplyPhases::mayAdopt),
                 EndpointChange.changeEndpoint(),
                 Phase.either(ApplyPhases::mayAdopt, AdoptOperation.adoptHosts(), ReconcileOperation.reportNotAdopted()),
+                HostRemoval.cordonFirst(),
                 UpgradePhases.upgradeNodes()
                         .onNodes()
                         .when(view -> Needs.of(view).upgrades()),

@@ -37,9 +37,11 @@ import java.util.stream.Collectors;
  */
 final class HostRemoval {
 
+    private static final String CORDON_STAGE = "Cordon the nodes that leave";
     private static final TakeBackup BACKUP = new TakeBackup();
     private static final ConfigureFirewall FIREWALL = new ConfigureFirewall();
     private static final ConfigureBalancer BALANCER = new ConfigureBalancer();
+
     private static final CordonNode CORDON = new CordonNode();
     private static final DrainNode DRAIN = new DrainNode();
     private static final ResetHost RESET = new ResetHost();
@@ -55,6 +57,27 @@ final class HostRemoval {
         this.view = view;
         this.outline = outline;
         this.removed = new LeavingHosts(view).removed();
+    }
+
+    /**
+     * Precedes the drains of an upgrade or a rollout. If worker nodes join later, or only one stays, the evicted pods need the
+     * room on the nodes that leave.
+     */
+    static Phase cordonFirst() {
+        return phase(
+                        "cordon the nodes that leave",
+                        List.of(CORDON),
+                        removal -> removal.outline
+                                .stage(CORDON_STAGE)
+                                .eachHost(
+                                        removal.removed.stream()
+                                                .filter(HostView::member)
+                                                .toList(),
+                                        host -> CORDON.needed(removal.view, host)))
+                .when(view -> view.joining().isEmpty()
+                        && view.workers().size() > 1
+                        && (Needs.of(view).upgrades()
+                                || !view.manifest().dynamicWorkers().isEmpty()));
     }
 
     /** Precedes the joins. The leaving hosts work with the new ones until they are gone. */
@@ -119,13 +142,13 @@ final class HostRemoval {
 
     /** A worker node that an earlier run has reset has no pods to move, and other drains would wait for its kubelet. */
     private void cordon() {
-        var stage = outline.stage("Cordon the nodes that leave");
+        var stage = outline.stage(CORDON_STAGE);
         for (var host : removed) {
             var lane = stage.lane(host.name());
             if (!host.controlPlane() && !host.member()) {
                 reset(lane, host);
             } else if (removed.size() > 1) {
-                lane.add(CORDON.needed(view, host));
+                lane.add(CORDON.needed(view, host).filter(step -> !outline.contains(step)));
             }
         }
     }
@@ -154,7 +177,7 @@ final class HostRemoval {
         after.hosts().stream()
                 .filter(host -> host.facts().reachable())
                 .forEach(host -> stage.lane(host.name())
-                        .add(FIREWALL.planned(after, host, why))
+                        .add(FIREWALL.planned(after, host, why, removed))
                         .add(BALANCER.planned(after, host, why)
                                 .filter(any -> removed.stream().anyMatch(HostView::controlPlane))));
     }

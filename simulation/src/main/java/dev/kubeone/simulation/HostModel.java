@@ -6,6 +6,7 @@ import dev.kubeone.simulation.SimulatedHost.Identity;
 import dev.kubeone.steps.balancer.BalancerFiles;
 import dev.kubeone.steps.kubeadm.KubeletSettings;
 import dev.kubeone.steps.os.HostFiles;
+import dev.kubeone.steps.os.HostProxy;
 import dev.kubeone.steps.pki.TrustedCertificates;
 import dev.kubeone.steps.runtime.ContainerdConfig;
 import dev.kubeone.steps.runtime.InstallContainerd;
@@ -31,7 +32,10 @@ final class HostModel {
     private final Map<String, String> sysctl = new TreeMap<>();
     private final TreeSet<String> modules = new TreeSet<>();
     private final TreeSet<String> held = new TreeSet<>();
-    private final TreeSet<String> active = new TreeSet<>();
+
+    /** The running services, and the ID of the proxy settings with which each has started. */
+    private final Map<String, String> active = new TreeMap<>();
+
     private final TreeSet<String> enabled = new TreeSet<>();
     private final BundleStock stock = new BundleStock();
     private boolean swap = true;
@@ -41,6 +45,7 @@ final class HostModel {
     private String controlPlane = "";
     private String unfinished = "";
     private String owner = "";
+    private String proxy = HostProxy.NONE;
     private String recorded = "";
     private String movedTo = "";
     private @Nullable Membership membership;
@@ -113,7 +118,17 @@ final class HostModel {
         file(HostFiles.MODULES, entry.variable("MODULES_CONF"));
         file(HostFiles.SYSCTL, entry.variable("SYSCTL_CONF"));
         file(HostFiles.JOURNALD, entry.variable("JOURNALD_CONF"));
-        file(HostFiles.PROXY_ENV, entry.variable("PROXY_ENV"));
+        file(HostProxy.PATH, entry.variable("PROXY_ENV"));
+        proxy = entry.variable("PROXY_ENV")
+                .lines()
+                .filter(line -> line.startsWith(HostProxy.ID + "="))
+                .map(line -> line.substring(line.indexOf('=') + 1))
+                .findFirst()
+                .orElse(HostProxy.NONE);
+    }
+
+    void restartWithProxy(LedgerEntry entry) {
+        active.replaceAll((unit, before) -> proxy);
     }
 
     void configureRepositories(LedgerEntry entry) {
@@ -140,7 +155,7 @@ final class HostModel {
         var wanted = entry.variable("CONTAINERD_VERSION");
         containerd = wanted.matches("\\d+\\.\\d+") ? wanted + ".1" : wanted;
         held.add("containerd.io");
-        active.add("containerd");
+        active.putIfAbsent("containerd", proxy);
         enabled.add("containerd");
         file(ContainerdConfig.PATH, entry.variable("CONTAINERD_CONFIG"));
         var n = 0;
@@ -265,7 +280,7 @@ final class HostModel {
         }
         halfMade = false;
         controlPlane = controlPlane() ? kubeadm : "";
-        active.add("kubelet");
+        active.putIfAbsent("kubelet", proxy);
     }
 
     /** Removes all cluster state, and the binaries if requested. */
@@ -359,7 +374,7 @@ final class HostModel {
         return held;
     }
 
-    Set<String> active() {
+    Map<String, String> active() {
         return active;
     }
 

@@ -205,6 +205,14 @@ record JobModel(
                         environment -> List.of("kubeone: changed files restored"),
                         NOTHING));
         BY_NAME.put(
+                "RestartWithProxy",
+                new JobModel(
+                        Duration.ofSeconds(3),
+                        JobPreconditions::noObstacle,
+                        environment ->
+                                List.of("kubeone: changed containerd restarted", "kubeone: changed kubelet restarted"),
+                        HostModel::restartWithProxy));
+        BY_NAME.put(
                 "TrustCertificates",
                 new JobModel(
                         Duration.ofSeconds(3),

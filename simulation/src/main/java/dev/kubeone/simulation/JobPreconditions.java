@@ -18,7 +18,7 @@ record JobPreconditions(
     }
 
     Optional<String> noContainerd() {
-        return model.active().contains("containerd")
+        return model.active().containsKey("containerd")
                 ? Optional.empty()
                 : failed("containerd is not running", "check its log: journalctl -u containerd");
     }
@@ -105,7 +105,7 @@ record JobPreconditions(
         if (model.kubeadm().isEmpty()) {
             return Optional.of("kubeadm: command not found");
         }
-        if (!model.active().contains("containerd")) {
+        if (!model.active().containsKey("containerd")) {
             return Optional.of("[ERROR CRI]: container runtime is not running");
         }
         return model.swap()

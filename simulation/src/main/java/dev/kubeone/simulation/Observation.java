@@ -89,7 +89,10 @@ final class Observation {
             say("software.cniPlugins", true);
         }
         model.held().forEach(name -> say("software.held", name));
-        model.active().forEach(unit -> say("software.active", unit));
+        model.active().forEach((unit, proxy) -> {
+            say("software.active", unit);
+            say("check.os", "services\t" + unit + "\t" + proxy);
+        });
         model.enabled().forEach(unit -> say("software.enabled", unit));
     }
 

@@ -47,7 +47,7 @@ final class SimulatedCommand {
                                 : "");
             case "list-updates" -> updates();
             case "read-bundle-stock" ->
-                success(host.model().stock().report(host.model().active().contains("containerd")));
+                success(host.model().stock().report(host.model().active().containsKey("containerd")));
             case "receive-blobs" -> success("");
             case "host-logs" -> success("missing kubelet.log a simulated host has no journal\n");
             case "host-health" -> health();

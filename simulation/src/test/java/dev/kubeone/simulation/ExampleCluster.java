@@ -135,7 +135,7 @@ public final class ExampleCluster {
                         .cni(Cni.ofExternal())
                         .kubeProxy(new KubeProxy(false, null, null, null, Map.of()))
                         .build())
-                .proxy(new Proxy("", "", ""))
+                .proxy(Proxy.NONE)
                 .addons(Addons.ofFolder("addons"))
                 .systemPackages(new SystemPackages(true))
                 .registryConfiguration(new RegistryConfiguration("", false))

@@ -79,7 +79,7 @@ public final class Example {
                         .cni(Cni.ofExternal())
                         .kubeProxy(new KubeProxy(false, null, null, null, Map.of()))
                         .build())
-                .proxy(new Proxy("", "", ""))
+                .proxy(Proxy.NONE)
                 .addons(Addons.ofFolder(""))
                 .systemPackages(new SystemPackages(true))
                 .registryConfiguration(new RegistryConfiguration("", false))
@@ -113,7 +113,8 @@ public final class Example {
         return m.toBuilder()
                 .containerRuntime(
                         new ContainerRuntime(new Containerd(registries, true, "registry.k8s.io/pause:3.10.1")))
-                .proxy(new Proxy("http://proxy.example.com:3128", "http://proxy.example.com:3128", "10.0.0.0/8"))
+                .proxy(new Proxy(
+                        "http://proxy.example.com:3128", "http://proxy.example.com:3128", "10.0.0.0/8", "", ""))
                 .registryConfiguration(new RegistryConfiguration("images.example.com:5000", true))
                 .build();
     }

@@ -59,11 +59,13 @@ class SimulatedClusterIT {
             site.journals().assertEachJobRanOnce(UpgradeSteps.INSTALLED + UpgradeSteps.UPGRADED);
 
             var changed = manifest.toBuilder()
-                    .proxy(new Proxy("http://192.0.2.1:3128", "", ""))
+                    .proxy(new Proxy("http://192.0.2.1:3128", "", "", "", ""))
                     .build();
             var fixAll = RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class));
             var reconciled = site.result(site.startReconcile(changed, fixAll), 120);
-            assertThat(reconciled.steps()).isNotEmpty().allMatch(step -> step.state() == StepState.DONE);
+            assertThat(reconciled.steps())
+                    .allMatch(step -> step.state() == StepState.DONE)
+                    .anyMatch(step -> step.name().equals("RestartWithProxy"));
             assertThat(site.secondRun(changed)).isEqualTo(RunState.NOTHING_TO_DO);
         }
     }

@@ -62,7 +62,7 @@ public final class Example {
                         .cni(Cni.ofExternal())
                         .kubeProxy(new KubeProxy(false, null, new KubeProxy.IpTables(), null, Map.of()))
                         .build())
-                .proxy(new Proxy("", "", ""))
+                .proxy(Proxy.NONE)
                 .addons(Addons.ofFolder(""))
                 .systemPackages(new SystemPackages(true))
                 .registryConfiguration(new RegistryConfiguration("", false))

@@ -111,7 +111,7 @@ public final class ObservationActivitiesImpl implements ObservationActivities {
 
     @Override
     public HostFacts observeHost(HostRequest request) {
-        return observer.observe(request.manifest(), request.host());
+        return observer.observe(request.manifest(), request.host(), secrets);
     }
 
     @Override

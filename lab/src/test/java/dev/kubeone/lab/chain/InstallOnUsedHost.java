@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Installs with a worker node that has its own configuration and a locked apt, behind a slow load balancer. The plan reports that
- * configuration. See docs/guides/existing-hosts.md.
+ * Installs with a worker node that has its own configuration and a locked apt, behind a slow load balancer and a proxy. The plan
+ * reports that configuration. See docs/guides/existing-hosts.md.
  */
 final class InstallOnUsedHost extends Scenario {
     /** Configuration that third-party instructions, machine images and compliance tools typically leave on a host. */
@@ -58,11 +58,16 @@ final class InstallOnUsedHost extends Scenario {
         cluster.version(Chain.CURRENT);
         cluster.change(ReplaceOwnEncryptionKey.keys("a", "b"));
         cluster.change(ChangeSettings.INITIAL + "packageSources: {containerd: {version: 2.3.7}}");
+        var proxy = new LabProxy(lab, cluster, ChangeProxy.PORT);
+        proxy.start(ChangeProxy.PASSWORD);
+        proxy.use("a typo");
         hosts.onHost(used, LIFE + "echo 'KUBELET_EXTRA_ARGS=--container-runtime=remote' >/etc/default/kubelet");
         assertThat(client("plan").mustExit(BLOCKED).output())
                 .contains(
                         "/etc/default/kubelet sets the kubelet flag --container-runtime=remote",
-                        "/etc/cni/net.d/00-old.conflist already configures a pod network");
+                        "/etc/cni/net.d/00-old.conflist already configures a pod network",
+                        "correct the values of proxy.username and proxy.password");
+        proxy.use(ChangeProxy.PASSWORD);
         hosts.onHost(
                 used,
                 "echo 'KUBELET_EXTRA_ARGS=--v=1' >/etc/default/kubelet; mv /etc/cni/net.d/00-old.conflist{,.off}\n"

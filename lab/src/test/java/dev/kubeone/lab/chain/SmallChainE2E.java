@@ -14,6 +14,7 @@ class SmallChainE2E extends Chain {
     List<Scenario> scenarios() {
         return List.of(
                 new InstallOnUsedHost(),
+                new ChangeProxy(),
                 new ChangeSettings(),
                 new RemoveSettings(),
                 new RejectSettings(),

@@ -117,7 +117,7 @@ public final class ClusterDefaults {
     }
 
     private static Proxy proxy(Proxy proxy, ClusterNetwork network) {
-        if (proxy.http().isEmpty() && proxy.https().isEmpty()) {
+        if (!proxy.configured()) {
             return proxy;
         }
         Set<String> direct = new LinkedHashSet<>(List.of(
@@ -129,6 +129,6 @@ public final class ClusterDefaults {
                 .map(String::strip)
                 .filter(entry -> !entry.isEmpty())
                 .forEach(direct::add);
-        return new Proxy(proxy.http(), proxy.https(), String.join(",", direct));
+        return new Proxy(proxy.http(), proxy.https(), String.join(",", direct), proxy.username(), proxy.password());
     }
 }

@@ -171,13 +171,27 @@ public final class ClusterFields {
             text("https", TextCheck.PROXY_URL, "Proxy for HTTPS.").like("http://proxy.example.com:3128");
     static final Field<String> NO_PROXY = text(
                     "noProxy",
-                    TextCheck.ANY,
+                    TextCheck.NO_PROXY,
                     "Destinations that bypass the proxy. If a proxy is set, loopback, the service domain, and the"
                             + " pod and service subnets are prepended.")
             .like("192.168.0.0/16,.example.com");
+    static final Field<String> PROXY_USERNAME = Field.of(
+                    "username", Kinds.SECRET, "Reference to the username for both proxies.")
+            .like("env:PROXY_USER");
+    static final Field<String> PROXY_PASSWORD = Field.of(
+                    "password", Kinds.SECRET, "Reference to the password for both proxies.")
+            .like("env:PROXY_PASSWORD");
     static final Field<Proxy> PROXY = Field.of(
             "proxy",
-            Kinds.shape("proxy", v -> new Proxy(v.get(HTTP), v.get(HTTPS), v.get(NO_PROXY)), HTTP, HTTPS, NO_PROXY),
+            Kinds.shape(
+                    "proxy",
+                    v -> new Proxy(
+                            v.get(HTTP), v.get(HTTPS), v.get(NO_PROXY), v.get(PROXY_USERNAME), v.get(PROXY_PASSWORD)),
+                    HTTP,
+                    HTTPS,
+                    NO_PROXY,
+                    PROXY_USERNAME,
+                    PROXY_PASSWORD),
             "Proxy settings for the hosts.");
 
     static final Field<Addons> ADDONS =

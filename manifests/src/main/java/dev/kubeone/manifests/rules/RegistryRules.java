@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Rules about registries and trusted CAs. */
+/** Rules about registries, proxies and trusted CAs. */
 final class RegistryRules {
     private static final YamlPath REGISTRIES =
             YamlPath.ROOT.child("containerRuntime").child("containerd").child("registries");
@@ -35,6 +35,11 @@ final class RegistryRules {
                             + "`identityToken`.",
                     List.of("containerRuntime.containerd.registries{}.auth"),
                     RegistryRules::oneRegistryCredential),
+            new Rule(
+                    "ProxyLogin",
+                    "`proxy.username` and `proxy.password` require each other and a proxy, and exclude `dynamicWorkers`.",
+                    List.of("proxy.username", "proxy.password"),
+                    RegistryRules::proxyLogin),
             new Rule(
                     "OldCaBundle",
                     "`caBundle` is deprecated in favor of `certificateAuthority.bundle` (warning).",
@@ -99,6 +104,23 @@ final class RegistryRules {
         if (kinds != 1) {
             String hint = "Set username and password, or auth, or identityToken";
             diagnostics.problem(path, "exactly one type of credential is required, got " + kinds, hint);
+        }
+    }
+
+    private static void proxyLogin(KubeOneCluster cluster, Diagnostics diagnostics) {
+        var proxy = cluster.proxy();
+        if ((proxy.username().isEmpty() && proxy.password().isEmpty()) || diagnostics.unreadWithin("proxy")) {
+            return;
+        }
+        if (proxy.username().isEmpty() || proxy.password().isEmpty()) {
+            diagnostics.problem("proxy", "username and password must be set together", "Set both or neither");
+        } else if (!proxy.configured()) {
+            diagnostics.problem("proxy", "has a login, but no URL", "Set http or https, or remove the login");
+        } else if (!cluster.dynamicWorkers().isEmpty()) {
+            diagnostics.problem(
+                    "proxy.password",
+                    "cannot be passed to the machines of dynamicWorkers",
+                    "Let the proxy admit the cluster's network without a login, or use staticWorkers");
         }
     }
 

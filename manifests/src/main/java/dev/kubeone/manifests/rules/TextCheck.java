@@ -41,7 +41,16 @@ public enum TextCheck implements Check<String> {
     DOMAIN("domain", "a lowercase DNS name", "", Names::dnsSubdomain),
     NODE_PORT_RANGE("port range", "a port range such as 30000-32767", "", Quantities::portRange),
     URL("URL", "an http:// or https:// URL without credentials", "", Urls::http),
-    PROXY_URL("URL", "a proxy URL such as http://proxy.example.com:3128, without credentials", "", Urls::proxy),
+    PROXY_URL(
+            "URL",
+            "a proxy URL such as http://proxy.example.com:3128, without credentials",
+            "Put a login into proxy.username and proxy.password",
+            Urls::proxy),
+    NO_PROXY(
+            "string",
+            "names, addresses and networks, separated by commas",
+            "",
+            value -> value.strip().replaceAll("\\s*,\\s*", ",").matches("[\\w.*:/,\\[\\]-]*")),
     MIRROR("URL", "a mirror URL or host", "", Urls::mirror),
     REGISTRY("registry", "a registry as host[:port][/path]", "Omit https://", Urls::registry),
     REGISTRY_KEY("registry", "a registry host[:port] or *", "Use * to match all other registries", Urls::registryKey),

@@ -86,8 +86,8 @@
 - {path: clusterNetwork.cni.cilium.kubeProxyReplacement, effect: OBJECTS, text: "Service traffic switches between kube-proxy and Cilium. Connections to Services are briefly interrupted on each node."}
 - {path: clusterNetwork.kubeProxy, effect: OBJECTS, text: "kube-proxy is reconfigured and restarted on each node. A removed setting returns to its default. Connections to Services may be briefly interrupted."}
 
-- {path: proxy, effect: NODE, text: "The proxy settings of the hosts, containerd and the control plane are updated. Components restart one host at a time."}
-- {path: proxy.noProxy, effect: NODE, text: "The proxy exclusions are updated. containerd and the control plane restart one host at a time."}
+- {path: proxy, effect: NODE, text: "The proxy settings of the hosts are updated. containerd, the kubelet and the API server restart one host at a time."}
+- {path: proxy.noProxy, effect: NODE, text: "The proxy exclusions are updated. containerd, the kubelet and the API server restart one host at a time."}
 
 - {path: "dynamicWorkers[]", change: ADDED, effect: MACHINES, text: "The machines of the worker set are created and join the cluster."}
 - {path: "dynamicWorkers[]", change: REMOVED, effect: MACHINES, text: "The worker set is no longer managed. Its machines remain until its MachineDeployment is deleted."}

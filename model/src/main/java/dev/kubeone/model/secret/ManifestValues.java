@@ -27,6 +27,7 @@ public final class ManifestValues {
             Pattern.compile("cloudProvider\\.(cloudConfig|csiConfig)"
                     + "|containerRuntime\\.containerd\\.registries\\..+\\.auth"
                     + "|features\\.encryptionProviders\\.customEncryptionConfiguration"
+                    + "|proxy\\.(username|password)"
                     + "|helmReleases\\[\\d+]\\.auth"
                     + "|files\\[\\d+]\\.secret"
                     + "|\\w+\\.hosts\\[\\d+]\\.(sshPrivateKeyPassphrase|sudoPassword)"),

@@ -6,6 +6,8 @@
 #                           kube-proxy-image updates only the image
 # Effect:  the objects exist as kubeadm creates them
 
+without_proxy
+
 # restore_one <addon> <kind>: restores only the object of that kind, which preserves user changes to the others. A Service
 # address can be set only on creation.
 restore_one() {

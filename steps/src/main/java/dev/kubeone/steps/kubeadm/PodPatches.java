@@ -6,6 +6,7 @@ import dev.kubeone.model.manifest.Kubeadm;
 import dev.kubeone.model.manifest.PodSettings;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.files.WantedFile;
+import dev.kubeone.steps.os.HostProxy;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.render.Yaml;
@@ -13,6 +14,7 @@ import dev.kubeone.steps.step.InputFamily;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -29,6 +31,9 @@ public final class PodPatches {
 
     /** Observers report its value among the component's flags. */
     public static final String ANNOTATION = "kubeone.io/settings";
+
+    /** Observers add it to the annotation of a pod into which kubeadm has copied the proxy variables of its own environment. */
+    public static final String COPIED_PROXY = "proxy.copied";
 
     private static final int DIGITS = 10;
 
@@ -61,6 +66,14 @@ public final class PodPatches {
             if (!operations.isEmpty()) {
                 files.put(program + "0+json.json", Yaml.tree(operations).toString());
             }
+            var proxy = proxy(view, host, program);
+            if (!proxy.isEmpty()) {
+                var container = new TreeMap<>(Map.of("name", program, "env", proxy));
+                files.put(
+                        program + "0proxy+strategic.json",
+                        Yaml.tree(Map.of("spec", Map.of("containers", List.of(container))))
+                                .toString());
+            }
             for (int n = 0; n < settings.patches().size(); n++) {
                 var patch = settings.patches().get(n);
                 files.put(program + "1-" + (1000 + n) + "+" + patch.type() + ".yaml", patch.patch());
@@ -74,6 +87,18 @@ public final class PodPatches {
             }
         });
         return files;
+    }
+
+    /** Returns the proxy variables, except those that {@code extraEnvs} sets. */
+    private static List<Map<String, String>> proxy(ClusterView view, HostView host, String program) {
+        if (!program.equals(ComponentFlags.API_SERVER)) {
+            return List.of();
+        }
+        var variables = new TreeMap<>(new HostProxy(view.manifest(), host).ofApiServer());
+        ComponentArguments.settings(view.manifest(), program)
+                .extraEnvs()
+                .forEach(own -> variables.remove(own.name().toUpperCase(Locale.ROOT)));
+        return Yaml.arguments(variables);
     }
 
     /**
@@ -131,6 +156,7 @@ public final class PodPatches {
         parts.put("extraEnvs", settings.extraEnvs());
         parts.put("extraVolumes", settings.extraVolumes());
         parts.put("patches", settings.patches());
+        parts.put("proxy", proxy(view, host, program));
         parts.put("kubeadm", kubeadm.equals(Kubeadm.DEFAULTS) ? List.of() : List.of(kubeadm));
         parts.put(
                 "files",

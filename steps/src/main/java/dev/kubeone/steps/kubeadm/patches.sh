@@ -8,6 +8,7 @@ patches=$KUBEONE_STATE/patches
 # write_patches: call it before kubeadm generates a static pod. Running pods do not depend on the directory.
 write_patches() {
   local n=0 content name
+  without_proxy
   rm -rf "$patches"
   install -d -m 700 "$patches"
   while content=KUBEADM_PATCH_$n name=KUBEADM_PATCH_${n}__NAME && [[ -n ${!name:-} ]]; do

@@ -24,7 +24,6 @@ import dev.kubeone.steps.secrets.UserStrings;
 import dev.kubeone.steps.services.ConfigureKubeProxy;
 import dev.kubeone.steps.step.Reads;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -60,7 +59,7 @@ public final class AddonDrift {
         try (var reads = new Reads()) {
             var cloud = reads.start(() -> credentials(api, request, secrets));
             var machines = reads.start(() -> machineCredentials(api, request, secrets));
-            var proxy = reads.start(() -> kubeProxy(api, KubeProxyDocument.stated(manifest)));
+            var proxy = reads.start(() -> api.kubeadmAddons().kubeProxyDifferences(KubeProxyDocument.stated(manifest)));
             var kubeadms = reads.start(() -> missing(api, facts.version(), manifest));
             var lost = reads.start(() -> UnmanagedValues.lost(
                     api.releases(), manifest, request.files().named()));
@@ -124,10 +123,6 @@ public final class AddonDrift {
                 .filter(each -> proxied
                         || Stream.of(ConfigureKubeProxy.NAME, "node-proxier").noneMatch(each.path()::endsWith))
                 .toList();
-    }
-
-    private static List<Difference> kubeProxy(ClusterApi api, Map<String, Object> stated) {
-        return stated.isEmpty() ? List.of() : api.kubeadmAddons().kubeProxyDifferences(stated);
     }
 
     private static List<Difference> first(List<Difference> all, int most) {

@@ -5,10 +5,12 @@ import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.HostSession;
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.check.Collected;
@@ -23,12 +25,16 @@ import dev.kubeone.steps.index.HostChecks;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.network.PodObserver;
 import dev.kubeone.steps.operation.Completion;
-import dev.kubeone.steps.os.HostFiles;
+import dev.kubeone.steps.os.HostProxy;
 import dev.kubeone.steps.pki.TrustedCertificates;
 import dev.kubeone.steps.plan.Fault;
+import dev.kubeone.steps.runtime.ContainerdConfig;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.secrets.RegistryCredentials;
+import dev.kubeone.steps.secrets.Secrets;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -80,9 +86,24 @@ public final class HostObserver {
     }
 
     /** Reports an unreachable host as a result and does not throw. */
-    public HostFacts observe(KubeOneCluster manifest, HostConfig host) {
-        var command = new Command("observe", SCRIPT, environment(manifest, host), LIMIT);
+    public HostFacts observe(KubeOneCluster manifest, HostConfig host, Secrets secrets) {
+        var environment = new HashMap<>(environment(manifest, host));
+        logins(manifest, secrets).forEach((name, value) -> environment.put(name, value.reveal()));
+        var command = new Command("observe", SCRIPT, environment, LIMIT);
         return observe(host, command, session -> tunnel(manifest, host, session), flagsOf(manifest));
+    }
+
+    /** The secrets in the files of hosts, which compare them. A guard reports a reference that cannot be resolved. */
+    private static Map<String, Secret> logins(KubeOneCluster manifest, Secrets secrets) {
+        try {
+            var registries = RegistryCredentials.references(new ContainerdConfig(manifest, "").credentials());
+            var all = new HashMap<>(RegistryCredentials.values(registries, secrets));
+            all.putAll(HostProxy.login(
+                    manifest.proxy().username(), manifest.proxy().password(), secrets));
+            return all;
+        } catch (OperatorException unresolved) {
+            return Map.of();
+        }
     }
 
     /** Runs only the checks that find faults of a node. They need no manifest, which a running step does not have. */
@@ -194,7 +215,7 @@ public final class HostObserver {
                 "WANTED", manifest.versions().kubernetes(),
                 "HTTP_PROXY", manifest.proxy().http(),
                 "HTTPS_PROXY", manifest.proxy().https(),
-                "NO_PROXY", HostFiles.noProxy(manifest));
+                "NO_PROXY", HostProxy.noProxy(manifest));
         return Stream.concat(Stream.of(shared), HostChecks.ALL.stream().map(check -> check.environment(manifest, host)))
                 .flatMap(variables -> variables.entrySet().stream())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

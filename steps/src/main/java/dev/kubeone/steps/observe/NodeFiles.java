@@ -123,8 +123,16 @@ record NodeFiles(Collected host) {
         matches(path, "^ +- ['\"]?--((?:" + names.collect(Collectors.joining("|")) + ")=.*)")
                 .map(flag -> flag.replaceFirst("['\"]$", "").replace("''", "'").split("=", 2))
                 .forEach(flag -> host.put("flag." + part + "." + flag[0], flag[1]));
-        matches(path, "^ +" + Pattern.quote(PodPatches.ANNOTATION) + ": (.*)")
-                .forEach(value -> host.put("flag." + part + "." + PodPatches.ANNOTATION, value));
+        var settings = matches(path, "^ +" + Pattern.quote(PodPatches.ANNOTATION) + ": (.*)")
+                .findFirst()
+                .orElse("");
+        if (!settings.matches(".*(proxy|extraEnvs|patches)\\..*")
+                && matches(path, "(?i)^ +- name: (https?_proxy)$").findAny().isPresent()) {
+            settings += (settings.isEmpty() ? "" : ",") + PodPatches.COPIED_PROXY;
+        }
+        if (!settings.isEmpty()) {
+            host.put("flag." + part + "." + PodPatches.ANNOTATION, settings);
+        }
     }
 
     private static String manifestOf(String part) {

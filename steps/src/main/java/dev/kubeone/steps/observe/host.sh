@@ -2,6 +2,7 @@
 # Purpose: collect the facts that every plan needs: identity, installed software, cluster membership and managed files.
 #          A host on which this script fails counts as unreachable, so it probes no service. NodeFiles.java parses the files.
 # Inputs:  FILES     paths whose SHA-256 is needed, one per line
+#          the secrets that the files contain, under the names of their placeholders; see write_file in scripts/prelude.sh
 # Effect:  none
 # shellcheck disable=SC2154 # of check/functions.sh, kubelet/static-pods.sh and run-collectors.sh
 
@@ -76,6 +77,20 @@ if [[ -s $state/record/version ]]; then
 fi
 
 # ---- files: the content digest, or the template digest for unmodified files that contain secrets
+
+# has_secrets <template> <file>: a secret that the worker has not passed is not compared
+has_secrets() {
+  local content wanted name
+  load "$1" || return 1
+  wanted=$content
+  while [[ $wanted =~ @@([A-Z0-9_]+)@@ ]]; do
+    name=${BASH_REMATCH[1]}
+    if [[ ! -v $name ]]; then return 0; fi
+    wanted=${wanted//"@@$name@@"/"${!name}"}
+  done
+  load "$2" && [[ $content == "$wanted" ]]
+}
+
 present=()
 while read -r file; do
   if [[ -n $file && -f $file ]]; then present+=("$file"); fi
@@ -84,8 +99,10 @@ templates=$state/templates
 if [[ ${#present[@]} != 0 ]]; then
   while read -r digest file; do
     if [[ -d $templates ]]; then
-      template=$templates/$(sha256sum <<<"$file" | cut -d' ' -f1)
-      if [[ -s $template ]] && read -r template written <"$template" && [[ $written == "$digest" ]]; then digest=$template; fi
+      record=$templates/$(sha256sum <<<"$file" | cut -d' ' -f1)
+      if [[ -s $record ]] && read -r template written <"$record" && [[ $written == "$digest" ]]; then
+        if has_secrets "$record.text" "$file"; then digest=$template; else digest=other-secret; fi
+      fi
     fi
     say "file.$file" "$digest"
   done < <(exec sha256sum "${present[@]}")

@@ -1,13 +1,9 @@
 package dev.kubeone.steps.os;
 
-import dev.kubeone.catalog.os.OsFamily;
-import dev.kubeone.catalog.os.PackageManager;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.Proxy;
 import dev.kubeone.steps.plan.HostView;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,8 +24,6 @@ public final class HostFiles {
     /** The journal that jobs write on every host. A reset removes it last. */
     public static final String LEDGER = "/var/lib/kubeone/journal";
 
-    public static final String PROXY_ENV = "/etc/kubeone/proxy-env";
-
     public static final List<String> WANTED_MODULES = List.of("overlay", "br_netfilter", "nf_conntrack");
 
     /** Values from kubeadm's and the kubelet's requirements, and inotify limits that many pods need. */
@@ -46,7 +40,7 @@ public final class HostFiles {
     /** The prefix of settings for which a larger value is also acceptable. */
     private static final String LIMITS = "fs.inotify.";
 
-    private static final String HEADER = "# Written by kubeone; changes are undone.\n";
+    static final String HEADER = "# Written by kubeone; changes are undone.\n";
 
     private HostFiles() {}
 
@@ -123,73 +117,5 @@ public final class HostFiles {
 
     public static String journald(KubeOneCluster manifest) {
         return HEADER + "[Journal]\nSystemMaxUse=" + manifest.journald().systemMaxUse() + "\n";
-    }
-
-    /**
-     * Returns the proxy variables as an environment file, or "" for none. If the host has a system-wide proxy, the file
-     * lists the addresses that bypass it.
-     */
-    public static String proxyEnv(KubeOneCluster manifest, HostView host) {
-        var proxy = manifest.proxy();
-        var text = new StringBuilder(HEADER);
-        if (noProxyAtAll(proxy)) {
-            var own = OsCheck.OS.of(host).proxy();
-            own.ifPresent(found -> put(text, "NO_PROXY", noProxy(manifest, found.noProxy())));
-            return own.isEmpty() ? "" : text.toString();
-        }
-        put(text, "HTTP_PROXY", proxy.http());
-        put(text, "HTTPS_PROXY", proxy.https());
-        put(text, "NO_PROXY", noProxy(manifest));
-        return text.toString();
-    }
-
-    /** Returns the manifest's noProxy entries and all cluster-internal addresses, which a proxy cannot reach. */
-    public static String noProxy(KubeOneCluster manifest) {
-        return noProxy(manifest, "");
-    }
-
-    private static String noProxy(KubeOneCluster manifest, String ofHost) {
-        var network = manifest.clusterNetwork();
-        var own = Stream.of(
-                "localhost",
-                "127.0.0.1",
-                manifest.apiEndpoint().host(),
-                network.podSubnet(),
-                network.podSubnetIPv6(),
-                network.serviceSubnet(),
-                network.serviceSubnetIPv6(),
-                ".svc",
-                "." + network.serviceDomainName());
-        var hosts = manifest.hosts().stream()
-                .flatMap(host -> Stream.of(host.privateAddress(), host.publicAddress(), host.hostname()));
-        return Stream.of(Stream.of((manifest.proxy().noProxy() + "," + ofHost).split(",")), own, hosts)
-                .flatMap(names -> names)
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .collect(Collectors.joining(","));
-    }
-
-    /** Returns the package manager's proxy configuration, if there is a proxy and the OS family needs one. */
-    public static Optional<String> packageProxy(KubeOneCluster manifest, OsFamily family) {
-        var proxy = manifest.proxy();
-        return family.packages()
-                .flatMap(PackageManager::proxy)
-                .map(file -> file.filledWhereGiven(Map.of("HTTP_PROXY", proxy.http(), "HTTPS_PROXY", proxy.https())))
-                .filter(content -> !content.isEmpty());
-    }
-
-    private static boolean noProxyAtAll(Proxy proxy) {
-        return proxy.http().isEmpty() && proxy.https().isEmpty();
-    }
-
-    private static void put(StringBuilder text, String name, String value) {
-        if (!value.isEmpty()) {
-            text.append(name).append('=').append(value).append('\n');
-            text.append(name.toLowerCase(java.util.Locale.ROOT))
-                    .append('=')
-                    .append(value)
-                    .append('\n');
-        }
     }
 }

@@ -21,7 +21,8 @@ public final class OperatingSystem extends Feature {
 
     @Override
     public List<OnHost> onHosts() {
-        return List.of(new OnHost(HostPhase.PREPARE, new PrepareOs()));
+        return List.of(
+                new OnHost(HostPhase.PREPARE, new PrepareOs()), new OnHost(HostPhase.PREPARE, new RestartWithProxy()));
     }
 
     @Override
@@ -32,7 +33,7 @@ public final class OperatingSystem extends Feature {
                 HostFiles.JOURNALD,
                 HostFiles.NETWORK_MANAGER,
                 HostFiles.NEEDRESTART,
-                HostFiles.PROXY_ENV,
+                HostProxy.PATH,
                 HostFiles.LEDGER,
                 FirewallRules.PATH);
     }

@@ -38,6 +38,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
             boolean needrestart,
             boolean selinuxEnforcing,
             Optional<Proxy> proxy,
+            List<Service> services,
             List<Job> otherJobs) {}
 
     /** @param services the units that set up swap at boot */
@@ -50,7 +51,10 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
     public record Sysctl(String file, String assignment) {}
 
     /** The default of all systemd services, without its password. */
-    public record Proxy(String url, String noProxy) {}
+    public record Proxy(String url, String noProxy, String https) {}
+
+    /** A running service of a node, and the {@link HostProxy#id} that its process has. */
+    public record Service(String name, String proxyId) {}
 
     public record Job(String name, String since) {}
 
@@ -77,7 +81,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
 
     @Override
     public Script collector() {
-        return super.collector().knowing("observe").with("os/swap.sh");
+        return super.collector().knowing("observe").with("os/swap.sh", "os/proxy.sh");
     }
 
     @Override

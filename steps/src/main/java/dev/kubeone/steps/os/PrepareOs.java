@@ -28,6 +28,7 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
      * @param firewallRules see {@link FirewallRules}
      * @param podNetworks pre-existing CNI configuration files
      * @param hiding pre-existing files that shadow files from packages
+     * @param proxyUsername a secret reference, like the password
      */
     public record Inputs(
             String family,
@@ -43,7 +44,9 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
             Optional<List<String>> podNetworks,
             Optional<List<String>> hiding,
             Optional<String> networkManagerConf,
-            Optional<String> needrestartConf) {}
+            Optional<String> needrestartConf,
+            Optional<String> proxyUsername,
+            Optional<String> proxyPassword) {}
 
     @Override
     public String title() {
@@ -53,8 +56,8 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var manifest = view.manifest();
-        var proxy = HostFiles.proxyEnv(manifest, host);
-        var differences = differences(view, host, proxy);
+        var proxy = new HostProxy(manifest, host);
+        var differences = differences(view, host, proxy.environmentFile());
         return differences.isEmpty()
                 ? Optional.empty()
                 : Need.of(this, host, differences)
@@ -64,15 +67,17 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                                 HostFiles.modules(),
                                 HostFiles.sysctl(manifest, host),
                                 HostFiles.journald(view.manifest()),
-                                proxy,
-                                HostFiles.packageProxy(manifest, host.family()),
+                                proxy.environmentFile(),
+                                proxy.packageConfiguration(),
                                 Optional.of(manifest.hostPolicy().firewall().name()),
                                 Optional.of(FirewallRules.of(view, host)),
                                 Optional.of(manifest.hostPolicy().selinux().name()),
                                 Optional.of(NETWORK.movedAside(host)),
                                 Optional.of(PACKAGES.movedAside(manifest, host)),
                                 Optional.of(HostFiles.networkManager(host)),
-                                Optional.of(HostFiles.needrestart(host)).filter(text -> !text.isEmpty())))
+                                Optional.of(HostFiles.needrestart(host)).filter(text -> !text.isEmpty()),
+                                Optional.of(manifest.proxy().username()).filter(text -> !text.isEmpty()),
+                                Optional.of(manifest.proxy().password()).filter(text -> !text.isEmpty())))
                         // Allows time for the host's first boot to finish.
                         .timeoutSeconds(900)
                         .planned();
@@ -86,7 +91,13 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
 
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(inputs.family()), inputs);
+        return context.runJob(
+                script(inputs.family()),
+                inputs,
+                () -> HostProxy.login(
+                        inputs.proxyUsername().orElse(""),
+                        inputs.proxyPassword().orElse(""),
+                        context.secrets()));
     }
 
     /** For a host that does not belong to a cluster, returns a single reason instead of listing every difference. */
@@ -101,7 +112,7 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                         ManagedFiles.differing(host, HostFiles.JOURNALD, HostFiles.journald(manifest)),
                         ManagedFiles.differing(host, HostFiles.NETWORK_MANAGER, HostFiles.networkManager(host)),
                         ManagedFiles.differing(host, HostFiles.NEEDRESTART, HostFiles.needrestart(host)),
-                        ManagedFiles.differing(host, HostFiles.PROXY_ENV, proxy))
+                        ManagedFiles.differing(host, HostProxy.PATH, proxy))
                 .flatMap(Optional::stream);
         return Stream.of(machine(host), files, firewall(view, host))
                 .flatMap(found -> found)

@@ -5,6 +5,7 @@
 #          NEEDRESTART_CONF                           optional: content of its drop-in, if the host has needrestart
 #          PROXY_ENV                                  content of the proxy file, or empty for none
 #          PACKAGE_PROXY_CONF                         content of the package manager's proxy file
+#          PROXY_PASSWORD                             optional: present if both have a placeholder for the secret PROXY_LOGIN
 #          CLUSTER                                    the cluster that this host is assigned to
 #          FIREWALL         open, keep or disable
 #          FIREWALL_RULES   see firewall/firewall.sh
@@ -87,19 +88,22 @@ elif write_file /etc/NetworkManager/conf.d/zzz-kubeone.conf 0644 "$NETWORK_MANAG
   systemctl reload NetworkManager
 fi
 
-if [[ -n $PROXY_ENV ]]; then
-  write_file /etc/kubeone/proxy-env 0644 "$PROXY_ENV" || true
-  for unit in containerd kubelet; do
-    write_file "/etc/systemd/system/$unit.service.d/kubeone-proxy.conf" 0644 $'[Service]\nEnvironmentFile=/etc/kubeone/proxy-env\n' || true
-  done
-  if [[ -n $PACKAGE_PROXY_FILE && -n ${PACKAGE_PROXY_CONF:-} ]]; then
-    write_file "$PACKAGE_PROXY_FILE" 0644 "$PACKAGE_PROXY_CONF" || true
-  fi
-elif remove_file /etc/kubeone/proxy-env; then
-  remove_file /etc/systemd/system/containerd.service.d/kubeone-proxy.conf || true
-  remove_file /etc/systemd/system/kubelet.service.d/kubeone-proxy.conf || true
-  if [[ -n $PACKAGE_PROXY_FILE ]]; then remove_file "$PACKAGE_PROXY_FILE" || true; fi
+mode=0644
+if [[ -n ${PROXY_PASSWORD:-} ]]; then mode=0600; fi
+if [[ -n ${PACKAGE_PROXY_CONF:-} ]]; then
+  write_file "$PACKAGE_PROXY_FILE" "$mode" "$PACKAGE_PROXY_CONF" || true
+elif [[ -n $PACKAGE_PROXY_FILE ]]; then
+  remove_file "$PACKAGE_PROXY_FILE" || true
 fi
+for path in /etc/systemd/system/{containerd,kubelet}.service.d/kubeone-proxy.conf; do
+  if [[ -n $PROXY_ENV ]]; then
+    write_file "$path" 0644 $'[Service]\nEnvironmentFile=-/etc/kubeone/proxy-env\n' || true
+  else
+    remove_file "$path" || true
+  fi
+done
+# Observers compare only this file, so it changes last.
+if [[ -n $PROXY_ENV ]]; then write_file /etc/kubeone/proxy-env "$mode" "$PROXY_ENV" || true; else remove_file /etc/kubeone/proxy-env || true; fi
 supersede /etc/systemd/system/{containerd,kubelet}.service.d/http-proxy.conf
 systemctl daemon-reload
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Purpose: collects kernel settings and modules, programs, swap, SELinux, the system proxy, and the jobs of other runs.
+# Purpose: collects kernel settings and modules, programs, swap, SELinux, proxies, and the jobs of other runs.
 # Inputs:  MODULES   kernel modules that a node needs, separated by spaces
 #          SYSCTLS   names of the kernel settings that a node needs, separated by spaces
 #          PROGRAMS  programs that scripts need, separated by spaces
@@ -59,8 +59,13 @@ if has getenforce && [[ $(getenforce) == Enforcing ]]; then fact selinuxEnforcin
 if grep -rqsiE '^ *DefaultEnvironment=.*_proxy=' /etc/systemd/system.conf{,.d}; then
   variables=$(systemctl show-environment)
   fact proxy "$(sed -nE 's/^(https?|all)_proxy=//Ip' <<<"$variables" | sed -E '1!d; s,//[^/]*@,//,')" \
-    "$(sed -nE 's/^no_proxy=//Ip' <<<"$variables" | sed '1!d')"
+    "$(sed -nE 's/^no_proxy=//Ip' <<<"$variables" | sed '1!d')" \
+    "$(sed -nE "s/^https_proxy=([$]')?([^']*)'?/\2/Ip" <<<"$variables" | sed -E '1!d; s,//[^/]*@,//,')"
 fi
+for unit in containerd kubelet; do
+  id=$(proxy_id "$unit")
+  if [[ -n $id ]]; then fact services "$unit" "$id"; fi
+done
 
 # A run observes hosts only while it has no job on them. A job that only waits exits by itself when a newer run starts.
 for unit in /run/systemd/transient/kubeone-*.service; do

@@ -84,6 +84,13 @@ public final class PackagesCheck extends HostCheck<PackagesCheck.Facts> {
                     "could not check " + String.join(", ", missing),
                     "check the load of the host and of the source or proxy, then try again");
         }
+        if (missing.stream().anyMatch(source -> source.endsWith("(proxy authentication required)"))) {
+            return Problem.of(
+                    "the host cannot reach " + String.join(", ", missing),
+                    view.manifest().proxy().password().isEmpty()
+                            ? "set username and password under proxy in the manifest"
+                            : "correct the values of proxy.username and proxy.password");
+        }
         return missing.isEmpty()
                 ? Optional.empty()
                 : Problem.of(

@@ -4,17 +4,18 @@
 #          WANTED     the Kubernetes version, without a leading v
 #          BRINGS_CA  true if the manifest has CAs that the host may not trust yet
 #          HTTP_PROXY, HTTPS_PROXY, NO_PROXY   from the manifest; may be empty
+#          PROXY_LOGIN   optional secret: the percent-encoded user:password of both proxies
 # Family:  held_packages   prints the packages that are held at their version, one per line
 #          package_facts   optional: reports sources, retiredSources, sourcesError, conflicts, pins and unmetDependency, see PackagesCheck
 # Effect:  none
 
 # ask_sources: uses the same proxy as jobs, which is the manifest's or systemd's, not that of the login shell.
 ask_sources() {
-  local url variable
+  local url variable login=${PROXY_LOGIN:+${PROXY_LOGIN:-}@}
   unset http_proxy https_proxy no_proxy all_proxy ALL_PROXY
   # shellcheck disable=SC2153 # one proxy for each
   if [[ -n $HTTP_PROXY$HTTPS_PROXY ]]; then
-    export HTTPS_PROXY NO_PROXY http_proxy=$HTTP_PROXY
+    export HTTPS_PROXY=${HTTPS_PROXY/:\/\//"://$login"} NO_PROXY http_proxy=${HTTP_PROXY/:\/\//"://$login"}
   else
     while read -r variable; do export "${variable?}"; done < <(systemctl show-environment | grep -iE '^[a-z]+_proxy=[^$]' || true)
   fi
@@ -38,6 +39,9 @@ ask_source() {
   elif ((code == 28)) && [[ ${said##* } == *[1-9]* ]]; then
     # A timeout after the TCP handshake is not caused by DNS or the firewall.
     say unreachable "$1 (connected, but no response within $2 s)"
+  elif [[ $said =~ (response|HTTP\ code)\ 40[17]|^407 ]]; then
+    # Some proxies answer a wrong password with 401.
+    say unreachable "$1 (proxy authentication required)"
   elif ((code != 0)); then
     say unreachable "$1 ($(sed -nE 's/ after [0-9]+ m[a-z]*//; s,//[^/]*@,//,; s/.*curl: \([0-9]+\) //p' <<<"$said"))"
   elif [[ $said == 404\ * && $1 == */manifests/* ]]; then

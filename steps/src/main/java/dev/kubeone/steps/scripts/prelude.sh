@@ -16,6 +16,14 @@ fi
 
 changed() { echo "kubeone: changed $*"; }
 
+# without_proxy: call it before kubeadm generates a pod, into which it would copy these variables with their passwords.
+without_proxy() {
+  local name
+  for name in $(compgen -e); do
+    if [[ ${name,,} == *_proxy ]]; then unset "$name"; fi
+  done
+}
+
 # fail [--decision] <why> <next action>: fails the step with a cause and a next action for the operator. With --decision, the
 # step is not retried automatically.
 fail() {
@@ -29,26 +37,27 @@ fail() {
 }
 
 # write_file <path> <mode> <content> [as-it-is]: writes the file only if it differs, and succeeds if it did. "@@NAME@@" in the
-# content is replaced by the secret variable NAME. For such files, the digest of the template is stored so that an observer can
-# compare them without the secrets.
+# content is replaced by the secret variable NAME. For such files, the template is stored, so that an observer can compare
+# it and the secrets separately.
 write_file() {
   local path=$1 mode=$2 content=$3 template=$3 name record
   while [[ ${4:-} != as-it-is && $content =~ @@([A-Z0-9_]+)@@ ]]; do
     name=${BASH_REMATCH[1]}
     content=${content//"@@$name@@"/"${!name}"}
   done
-  if [[ -f $path && $(stat -c %a "$path") == "${mode#0}" ]] && printf '%s' "$content" | cmp -s - "$path"; then return 1; fi
   # Explicit exits: errexit is off inside a function that is called as a condition.
+  if [[ $content != "$template" ]]; then
+    install -d -m 700 "$KUBEONE_STATE/templates" || exit 1
+    record=$KUBEONE_STATE/templates/$(sha256sum <<<"$path" | cut -d' ' -f1)
+    printf '%s' "$template" >"$record.text" || exit 1
+    echo "$(sha256sum <"$record.text" | cut -d' ' -f1) $(printf '%s' "$content" | sha256sum | cut -d' ' -f1)" >"$record" || exit 1
+  fi
+  if [[ -f $path && $(stat -c %a "$path") == "${mode#0}" ]] && printf '%s' "$content" | cmp -s - "$path"; then return 1; fi
   install -d -m 755 "${path%/*}" || exit 1
   (umask 077 && printf '%s' "$content" >"$path.kubeone-new") || exit 1
   chmod "$mode" "$path.kubeone-new" || exit 1
   sync "$path.kubeone-new" || exit 1
   mv -f "$path.kubeone-new" "$path" || exit 1
-  if [[ $content != "$template" ]]; then
-    install -d -m 700 "$KUBEONE_STATE/templates" || exit 1
-    record=$KUBEONE_STATE/templates/$(sha256sum <<<"$path" | cut -d' ' -f1)
-    echo "$(printf '%s' "$template" | sha256sum | cut -d' ' -f1) $(sha256sum "$path" | cut -d' ' -f1)" >"$record" || exit 1
-  fi
   changed "$path"
 }
 

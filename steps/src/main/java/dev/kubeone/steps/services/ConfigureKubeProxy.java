@@ -25,7 +25,7 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
     /**
      * Fields are JSON pointers.
      *
-     * @param configuration empty if only the record changes
+     * @param configuration empty if none of its fields changes
      * @param removed the fields that are in the record, but not in the manifest
      * @param fields the new record; absent if the manifest has none, and in plans of earlier releases
      */
@@ -72,8 +72,7 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
     public StepResult run(StepContext context, Inputs inputs) {
         var removed = inputs.removed().orElse(List.of());
         try (var api = context.api()) {
-            var changed = (!inputs.configuration().isEmpty() || !removed.isEmpty())
-                    && api.kubeadmAddons().configureKubeProxy(inputs.configuration(), removed);
+            var changed = api.kubeadmAddons().configureKubeProxy(inputs.configuration(), removed);
             inputs.fields()
                     .ifPresentOrElse(
                             fields -> api.applied().add(NAME, fields),

@@ -57,7 +57,7 @@ public record KeptSettings(KubeOneCluster manifest, NamedFiles files, HostConfig
             case Setting.ENV ->
                 stated.extraEnvs().stream().anyMatch(variable -> variable.name().equals(setting.name()))
                         || (setting.name().matches("(?i)(https?|no)_proxy")
-                                && !(manifest.proxy().http() + manifest.proxy().https()).isEmpty());
+                                && manifest.proxy().configured());
             case Setting.MOUNT ->
                 ComponentArguments.volumes(manifest, setting.component()).stream()
                                 .anyMatch(volume -> volume.mountPath().equals(setting.name()))

@@ -7,7 +7,15 @@ import java.util.Optional;
 
 /** Compares files on a host with their desired content. */
 public final class ManagedFiles {
+    /** What {@code observe/host.sh} reports instead of a digest. */
+    private static final String OTHER_SECRET = "other-secret";
+
     private ManagedFiles() {}
+
+    /** Whether the value behind a secret reference has changed since the file was written. The host compares them. */
+    public static boolean hasOtherSecret(HostView host, String path) {
+        return OTHER_SECRET.equals(host.facts().files().get(path));
+    }
 
     /** Returns the difference, or empty if the file is up to date. Empty content means that the file must not exist. */
     public static Optional<Difference> differing(HostView host, String path, String content) {
@@ -23,6 +31,9 @@ public final class ManagedFiles {
         var seen = host.facts().files().get(path);
         if (seen == null) {
             return Optional.of(Difference.missing(path));
+        }
+        if (hasOtherSecret(host, path)) {
+            return Optional.of(Difference.because(path + " needs the current value of its secret"));
         }
         return seen.equals(digest) ? Optional.empty() : Optional.of(Difference.content(path, seen, digest));
     }

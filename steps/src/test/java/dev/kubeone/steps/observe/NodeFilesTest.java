@@ -6,6 +6,7 @@ import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.steps.check.ScratchHost;
 import dev.kubeone.steps.pki.ScratchPki;
+import dev.kubeone.steps.scripts.Script;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,29 @@ spec:
                         "true, then false",
                         "kubeone.io/settings",
                         "abc"));
+    }
+
+    @Test
+    void aProxyThatKubeadmCopiedIsASetting() {
+        host.file(
+                "/etc/kubernetes/manifests/kube-apiserver.yaml",
+                "    env:\n    - name: https_proxy\n      value: marker\n");
+
+        assertThat(observe().components().apiServerFlags()).isEqualTo(Map.of("kubeone.io/settings", "proxy.copied"));
+    }
+
+    @Test
+    void theHostComparesTheSecretInAFileAndReportsNoDigestOfIt() {
+        var template = "authorization = \"@@REGISTRY_AUTH_0@@\"\n";
+        host.input("FILES", "$ROOT/hosts.toml")
+                .input("REGISTRY_AUTH_0", "old & $new")
+                .input("TEMPLATE", template);
+        host.commands(host.relocated(Script.file("scripts/prelude.sh").withoutPrelude()) + "\nwrite_file " + root
+                + "/hosts.toml 0600 \"$TEMPLATE\"");
+
+        assertThat(observe().files()).containsEntry("/hosts.toml", Sha256.hex(template));
+        host.input("REGISTRY_AUTH_0", "old");
+        assertThat(observe().files()).containsEntry("/hosts.toml", "other-secret");
     }
 
     @Test

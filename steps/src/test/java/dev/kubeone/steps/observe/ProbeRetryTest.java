@@ -17,6 +17,7 @@ import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.SafetyFacts.EtcdFacts;
 import dev.kubeone.model.facts.SafetyFacts.Probe;
 import dev.kubeone.steps.Example;
+import dev.kubeone.steps.secrets.Secrets;
 import java.io.OutputStream;
 import java.util.Iterator;
 import java.util.List;
@@ -61,7 +62,7 @@ class ProbeRetryTest {
 
     private static HostFacts host(String... outputs) {
         return new HostObserver(new Scripted(List.of(outputs).iterator()), OsCatalog.shipped())
-                .observe(Example.manifest(), Example.manifest().leader());
+                .observe(Example.manifest(), Example.manifest().leader(), Secrets.WITHOUT_KEY);
     }
 
     private static EtcdFacts etcd(String... outputs) {

@@ -2,15 +2,11 @@ package dev.kubeone.steps.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.manifests.files.NamedFile;
-import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.manifest.Features.AdmissionFile;
 import dev.kubeone.model.manifest.Features.EventRateLimit;
 import dev.kubeone.model.manifest.Features.PodNodeSelector;
 import dev.kubeone.model.manifest.FeaturesBuilder;
-import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.Proxy;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.Golden;
@@ -23,7 +19,6 @@ import dev.kubeone.steps.os.HostFiles;
 import dev.kubeone.steps.packages.Repositories;
 import dev.kubeone.steps.runtime.ContainerdConfig;
 import dev.kubeone.steps.step.InputCodec;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -134,53 +129,6 @@ class RenderTest {
                         text.append("== ").append(name).append('\n').append(toml));
         Golden.check("registries.txt", text.toString());
         assertThat(config.credentials()).containsOnlyKeys("REGISTRY_AUTH_1");
-    }
-
-    @Test
-    void proxyVariablesComeInBothSpellings() {
-        assertThat(proxyEnv(Example.behindMirrors()))
-                .contains("HTTP_PROXY=http://proxy.example.com:3128")
-                .contains("no_proxy=10.0.0.0/8");
-        assertThat(proxyEnv(Example.manifest())).isEmpty();
-    }
-
-    @Test
-    void clusterTrafficBypassesHostProxy() {
-        var own = CheckFact.of("os.proxy", "http://192.0.2.1:3128", "intranet.example.com");
-
-        var manifest = Example.manifest().toBuilder()
-                .proxy(new Proxy("", "", "registry.example.com"))
-                .build();
-        assertThat(proxyEnv(manifest, own))
-                .containsPattern("NO_PROXY=registry.example.com,intranet.example.com,.*192.0.2.10.*10.96.0.0/12")
-                .contains("\nno_proxy=")
-                .doesNotContain("HTTP");
-    }
-
-    private static String proxyEnv(KubeOneCluster manifest, CheckFact... found) {
-        var facts = Example.facts(
-                manifest, host -> host.toBuilder().checks(List.of(found)).build());
-        return HostFiles.proxyEnv(
-                manifest, Example.wanted(manifest, facts).hosts().get(0));
-    }
-
-    @Test
-    void rendersProxyInPackageManagerSyntax() {
-        var catalog = OsCatalog.shipped();
-        var debian = catalog.familyOf("debian").orElseThrow();
-        var secure = Example.manifest().toBuilder()
-                .proxy(new Proxy("", "http://proxy.example.com:3128", ""))
-                .build();
-        assertThat(HostFiles.packageProxy(Example.behindMirrors(), debian)).hasValue("""
-                Acquire::http::Proxy "http://proxy.example.com:3128";
-                Acquire::https::Proxy "http://proxy.example.com:3128";
-                """);
-        assertThat(HostFiles.packageProxy(secure, debian)).hasValue("""
-                Acquire::https::Proxy "http://proxy.example.com:3128";
-                """);
-        assertThat(HostFiles.packageProxy(Example.manifest(), debian)).isEmpty();
-        assertThat(HostFiles.packageProxy(secure, catalog.familyOf("rocky").orElseThrow()))
-                .isEmpty();
     }
 
     @Test

@@ -122,6 +122,7 @@ class StepContractTest {
                         "ResetHost",
                         "ResetNode",
                         "RestartNodeAgents",
+                        "RestartWithProxy",
                         "RestartWorkloads",
                         "RestoreAddons",
                         "RestoreFiles",

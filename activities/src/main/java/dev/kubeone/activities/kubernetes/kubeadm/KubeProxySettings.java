@@ -10,6 +10,9 @@ import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.plan.Difference;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Manages the kube-proxy configuration that kubeadm stores in a ConfigMap. */
@@ -39,7 +43,12 @@ final class KubeProxySettings {
 
     List<Difference> differences(Map<String, Object> wanted) {
         var text = configuration();
-        return text == null ? List.of() : differences(read(text), tree(wanted));
+        if (text == null) {
+            return List.of();
+        }
+        var proxy = proxyVariables().stream().map(name -> Difference.because("kube-proxy has the variable " + name));
+        return Stream.concat(differences(read(text), tree(wanted)).stream(), proxy)
+                .toList();
     }
 
     boolean bring(Map<String, Object> wanted, List<String> removed) {
@@ -66,8 +75,42 @@ final class KubeProxySettings {
                     .edit(is -> new ConfigMapBuilder(is).addToData(KEY, merged).build());
             text = merged;
         }
-        restartWith(Sha256.hex(text));
-        return changed;
+        var proxied = !proxyVariables().isEmpty();
+        if (proxied) {
+            daemonSet().edit(is -> {
+                variables(is).forEach(all -> all.removeIf(KubeProxySettings::isProxy));
+                return is;
+            });
+        }
+        // Without other fields, only the variables were to go.
+        if (!wanted.isEmpty() || !removed.isEmpty()) {
+            restartWith(Sha256.hex(text));
+        }
+        return changed || proxied;
+    }
+
+    /** kubeadm copies them from its own environment. kube-proxy connects only to the API server. */
+    private List<String> proxyVariables() {
+        return Stream.ofNullable(daemonSet().get())
+                .flatMap(KubeProxySettings::variables)
+                .flatMap(List::stream)
+                .filter(KubeProxySettings::isProxy)
+                .map(EnvVar::getName)
+                .toList();
+    }
+
+    private static Stream<List<EnvVar>> variables(DaemonSet set) {
+        return set.getSpec().getTemplate().getSpec().getContainers().stream()
+                .filter(container -> container.getName().equals(NAME))
+                .map(Container::getEnv);
+    }
+
+    private static boolean isProxy(EnvVar variable) {
+        return variable.getName().matches("(?i)(https?|no)_proxy");
+    }
+
+    private Resource<DaemonSet> daemonSet() {
+        return client.apps().daemonSets().inNamespace(ApiNames.SYSTEM).withName(NAME);
     }
 
     /** Applied with KubeOne's field manager, because an upgrade restores the fields that other managers set. */

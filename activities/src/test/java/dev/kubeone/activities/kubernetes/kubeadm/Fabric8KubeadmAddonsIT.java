@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.activities.kubernetes.LoopbackApiServer;
 import dev.kubeone.model.plan.Difference;
+import dev.kubeone.steps.render.Yaml;
 import dev.kubeone.testing.NeedsLab;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -153,6 +155,45 @@ class Fabric8KubeadmAddonsIT {
         assertThat(configuration(client)).contains("strictARP: true").doesNotContain("mode:", "scheduler:");
         assertThat(generation(client)).isEqualTo(started + 1);
         assertThat(settings.bring(Map.of(), removed)).isFalse();
+
+        client.apps()
+                .daemonSets()
+                .inNamespace("kube-system")
+                .withName("kube-proxy")
+                .patch("""
+                {"spec": {"template": {"spec": {"containers": [{"name": "kube-proxy", "env": [
+                  {"name": "https_proxy", "value": "http://ops:marker@proxy"}, {"name": "NODE_NAME", "value": "a"}]}]}}}}
+                """);
+        assertThat(settings.differences(Map.of()))
+                .containsExactly(Difference.because("kube-proxy has the variable https_proxy"));
+        assertThat(settings.bring(Map.of(), List.of())).isTrue();
+        assertThat(client.apps()
+                        .daemonSets()
+                        .inNamespace("kube-system")
+                        .withName("kube-proxy")
+                        .get()
+                        .toString())
+                .contains("NODE_NAME")
+                .doesNotContain("marker");
+    }
+
+    @Test
+    void onlyTheGivenServerNamesAreRemoved() {
+        var map = client.resource(new ConfigMapBuilder()
+                .withNewMetadata()
+                .withName("kubeadm-config")
+                .withNamespace("kube-system")
+                .endMetadata()
+                .addToData(
+                        "ClusterConfiguration", "{apiServer: {certSANs: [192.0.2.1, 192.0.2.11]}, clusterName: '1.10'}")
+                .build());
+        map.forceConflicts().serverSideApply();
+
+        Fabric8KubeadmAddons.removeServerNames(client, List.of("192.0.2.1"));
+
+        assertThat(Yaml.read(map.get().getData().get("ClusterConfiguration")))
+                .isEqualTo(Yaml.read("{apiServer: {certSANs: [192.0.2.11]}, clusterName: '1.10'}"));
+        map.delete();
     }
 
     private static String configuration(KubernetesClient client) {

@@ -5,6 +5,7 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.steps.os.HostFiles;
+import dev.kubeone.steps.os.HostProxy;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.List;
 /** Finds the cluster state that remains on a host. */
 final class Leftovers {
     private static final List<String> OURS =
-            List.of(HostFiles.MODULES, HostFiles.SYSCTL, HostFiles.JOURNALD, HostFiles.PROXY_ENV, HostFiles.LEDGER);
+            List.of(HostFiles.MODULES, HostFiles.SYSCTL, HostFiles.JOURNALD, HostProxy.PATH, HostFiles.LEDGER);
 
     private Leftovers() {}
 

@@ -1,0 +1,51 @@
+package dev.kubeone.steps.os;
+
+import dev.kubeone.model.messages.StepResult;
+import dev.kubeone.model.plan.Difference;
+import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.ManagedFiles;
+import dev.kubeone.steps.step.Need;
+import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.StepContext;
+import java.util.Optional;
+
+/** Restarts containerd and the kubelet if they run with other proxy settings than those that {@link PrepareOs} writes. */
+public final class RestartWithProxy implements HostStep<RestartWithProxy.Inputs>, ScriptStep {
+    public record Inputs(String proxyId) {}
+
+    @Override
+    public String title() {
+        return "restart services with the proxy settings";
+    }
+
+    @Override
+    public Optional<PlannedStep> needed(ClusterView view, HostView host) {
+        var id = new HostProxy(view.manifest(), host).id();
+        var newLogin = ManagedFiles.hasOtherSecret(host, HostProxy.PATH);
+        var differences = OsCheck.OS.of(host).services().stream()
+                .filter(service -> newLogin || !service.proxyId().equals(id))
+                .map(service -> Difference.because(service.name() + " runs with other proxy settings"))
+                .toList();
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Need.of(this, host, differences)
+                        .inputs(new Inputs(id))
+                        .timeoutSeconds(420)
+                        .mayInterrupt(host.facts().cluster().kubeletConf())
+                        .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("os/proxy.sh", "kubelet/restart.sh");
+    }
+
+    @Override
+    public StepResult run(StepContext context, Inputs inputs) {
+        return context.runJob(script(""), inputs);
+    }
+}

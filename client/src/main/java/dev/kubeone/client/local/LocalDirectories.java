@@ -74,7 +74,7 @@ record LocalDirectories(Path state, Path cache) {
         }
     }
 
-    /** The server reports a full disk only as being unavailable. A write has the last word, because root has reserved space. */
+    /** The server reports a full disk only as being unavailable. Only a write is conclusive, because of reserved blocks. */
     Optional<Failure> unwritable() {
         if (state.toFile().getUsableSpace() > PROBE_BYTES && Files.isWritable(state)) {
             return Optional.empty();

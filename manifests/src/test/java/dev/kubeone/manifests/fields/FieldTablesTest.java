@@ -27,6 +27,8 @@ class FieldTablesTest {
             "apiEndpoint.shutdownDelaySeconds",
             "apiEndpoint.watchdog",
             "packageSources.",
+            "proxy.username",
+            "proxy.password",
             "addons.addons[].dependsOn",
             "addons.deleteData",
             "drain.",

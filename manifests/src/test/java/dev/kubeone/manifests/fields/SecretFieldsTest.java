@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class SecretFieldsTest {
-    /** Every new secret field must also be added to the client's PlantedSecrets. */
+    /** Every new secret field must also be added to the client's PlantedSecrets, unless it excludes machines. */
     @Test
     void everySecretOfTheManifestIsListed() {
         assertThat(SecretFields.patterns())
@@ -20,6 +20,8 @@ class SecretFieldsTest {
                         "containerRuntime.containerd.registries{}.auth.password",
                         "containerRuntime.containerd.registries{}.auth.auth",
                         "containerRuntime.containerd.registries{}.auth.identityToken",
+                        "proxy.username",
+                        "proxy.password",
                         "features.encryptionProviders.customEncryptionConfiguration",
                         "dynamicWorkers[].providerSpec.overwriteCloudConfig",
                         "helmReleases[].auth.username",

@@ -109,6 +109,7 @@ final class GeneratedTexts {
         texts.put(TextCheck.HTTPS_URL, random -> url(random, "https"));
         texts.put(TextCheck.CHART_URL, random -> url(random, "http", "https", "oci"));
         texts.put(TextCheck.PROXY_URL, random -> url(random, "http", "https", "socks5"));
+        texts.put(TextCheck.NO_PROXY, random -> pick(random, List.of(".example.com", "10.0.0.0/8, *.test")));
         texts.put(TextCheck.MIRROR, random -> random.nextBoolean() ? url(random, "http", "https") : registry(random));
         texts.put(TextCheck.REGISTRY, GeneratedTexts::registry);
         texts.put(TextCheck.REGISTRY_KEY, random -> random.nextInt(4) == 0 ? "*" : hostPort(random));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.manifests.fields.SecretFields;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.manifests.reading.ReadResult;
+import dev.kubeone.model.manifest.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,9 @@ class ManifestValuesTest {
                 """).read();
 
         assertThat(read.problems()).isEmpty();
-        assertThat(ManifestValues.of(read.manifest()))
+        // The reader refuses this login together with machines.
+        var proxy = new Proxy("http://proxy.example.com", "", "", "env:x", "env:x");
+        assertThat(ManifestValues.of(read.manifest().toBuilder().proxy(proxy).build()))
                 .filteredOn(found -> found.value().kind() == FreeValue.Kind.REFERENCE)
                 .hasSameSizeAs(SecretFields.patterns());
     }

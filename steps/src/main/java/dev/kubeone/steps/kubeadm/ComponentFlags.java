@@ -106,8 +106,7 @@ public final class ComponentFlags {
     /** Compares the observed flags and other settings of a component with the manifest. */
     public static List<Difference> differences(String part, Map<String, String> seen, ClusterView view, HostView host) {
         var settings = seen.getOrDefault(PodPatches.ANNOTATION, "");
-        // What another tool has set stays until the pod is generated for another reason, which checks for lost
-        // settings.
+        // Another tool's variables stay until the pod is regenerated, which checks for lost settings.
         if (AdoptionCheck.ADOPTION.of(host).inherited().stream()
                 .anyMatch(setting ->
                         setting.component().equals(part) && setting.kind().equals(Setting.ENV))) {

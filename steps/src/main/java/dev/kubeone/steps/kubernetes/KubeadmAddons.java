@@ -17,15 +17,16 @@ public interface KubeadmAddons {
     List<Difference> differences(String version);
 
     /**
-     * Compares kube-proxy's configuration with these fields, and reports its proxy variables. Returns nothing if kube-proxy is absent, because another
-     * component replaces it.
+     * Compares kube-proxy's configuration with these fields, and reports its proxy variables. Returns nothing if
+     * kube-proxy is absent, because another component replaces it.
      *
      * @param wanted KubeProxyConfiguration fields from {@code KubeProxyDocument.stated}
      */
     List<Difference> kubeProxyDifferences(Map<String, Object> wanted);
 
     /**
-     * Merges these fields into kube-proxy's configuration, removes its proxy variables and restarts its pods. Returns whether anything changed.
+     * Merges these fields into kube-proxy's configuration, removes its proxy variables and restarts its pods.
+     * Returns whether anything changed.
      *
      * @param removed JSON pointers of the fields that return to their defaults
      */

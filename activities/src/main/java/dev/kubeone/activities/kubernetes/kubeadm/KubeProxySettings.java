@@ -82,7 +82,7 @@ final class KubeProxySettings {
                 return is;
             });
         }
-        // Without other fields, only the variables were to go.
+        // A first annotation would restart the pods although their configuration is unchanged.
         if (!wanted.isEmpty() || !removed.isEmpty()) {
             restartWith(Sha256.hex(text));
         }

@@ -41,7 +41,6 @@ final class HostRemoval {
     private static final TakeBackup BACKUP = new TakeBackup();
     private static final ConfigureFirewall FIREWALL = new ConfigureFirewall();
     private static final ConfigureBalancer BALANCER = new ConfigureBalancer();
-
     private static final CordonNode CORDON = new CordonNode();
     private static final DrainNode DRAIN = new DrainNode();
     private static final ResetHost RESET = new ResetHost();

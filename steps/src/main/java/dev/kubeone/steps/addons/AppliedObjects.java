@@ -176,8 +176,10 @@ public final class AppliedObjects {
         var sets = context.components().of(source.manifest(), source.files()).stream()
                 .filter(meant)
                 .toList();
+        // A plan separates the items of a list by spaces, which the name of a role may contain.
+        var planned = inputs.objects().map(keys -> String.join(" ", keys));
         if (!ResolvedObjects.plainDigest(sets).equals(inputs.digest())
-                || !inputs.objects().equals(Optional.of(keys(sets)))) {
+                || !planned.equals(Optional.of(String.join(" ", keys(sets))))) {
             throw changed(context);
         }
     }

@@ -6,14 +6,14 @@
 # proxy_id <unit>: prints the ID from HostProxy.java that its process has, or "outdated" if the process has a proxy that a restart
 # would not give it. Prints nothing if the service does not run.
 proxy_id() {
-  local process variable variables=() id=none sources=''
+  local process variable environment=() id=none configured=''
   process=$(systemctl show -p MainPID --value "$1" 2>/dev/null) || return 0
-  { mapfile -d '' variables <"/proc/$process/environ"; } 2>/dev/null || return 0
-  for variable in "${variables[@]}"; do
+  { mapfile -d '' environment <"/proc/$process/environ"; } 2>/dev/null || return 0
+  for variable in "${environment[@]}"; do
     if [[ $variable == KUBEONE_PROXY_ID=* ]]; then id=${variable#*=}; fi
     if [[ ${variable,,} != http?(s)_proxy=?* ]]; then continue; fi
-    sources=${sources:-$(environment_sources "$1")}
-    if [[ $sources != *"${variable#*=}"* ]]; then
+    configured=${configured:-$(environment_sources "$1")}
+    if [[ $configured != *"${variable#*=}"* ]]; then
       echo outdated
       return 0
     fi

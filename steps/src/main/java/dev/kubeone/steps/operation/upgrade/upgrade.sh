@@ -115,7 +115,7 @@ upgrade() {
     if ((SECONDS - began >= job_patience)); then
       rm -f "$log"
       fail --decision "kubeadm's health check Job did not complete within its 15 s in $((SECONDS - began)) s of attempts; $cause" \
-        "find out why its pod is slow and retry, or skip this check: kubeone-client force $(<"$KUBEONE_STATE/cluster")"
+        "find out why its pod is slow and retry, or skip this check: kubeone-client force $(cat "$KUBEONE_STATE/cluster")"
     fi
     echo "kubeone: still waiting for kubeadm's health check Job, which has 15 s to complete; $cause"
   done

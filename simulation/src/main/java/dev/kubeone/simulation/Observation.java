@@ -2,6 +2,7 @@ package dev.kubeone.simulation;
 
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.steps.firewall.FreePorts;
+import dev.kubeone.steps.proxy.HostProxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,9 @@ final class Observation {
         model.held().forEach(name -> say("software.held", name));
         model.active().forEach((unit, proxy) -> {
             say("software.active", unit);
-            say("check.os", "services\t" + unit + "\t" + proxy);
+            if (!proxy.equals(HostProxy.NONE)) {
+                say("check.os", "services\t" + unit + "\t" + proxy);
+            }
         });
         model.enabled().forEach(unit -> say("software.enabled", unit));
     }

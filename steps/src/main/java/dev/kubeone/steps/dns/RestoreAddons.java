@@ -5,6 +5,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
@@ -57,6 +58,11 @@ public final class RestoreAddons implements HostStep<RestoreAddons.Inputs>, Scri
                         .timeoutSeconds(180)
                         .skippable()
                         .planned();
+    }
+
+    @Override
+    public Script script(String variant) {
+        return Script.of(getClass()).with("kubeadm/patches.sh");
     }
 
     @Override

@@ -3,11 +3,9 @@ package dev.kubeone.steps.kubeadm;
 import dev.kubeone.model.facts.ComponentFacts;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.Difference;
-import dev.kubeone.steps.adoption.AdoptionCheck;
 import dev.kubeone.steps.apiserver.ApiServerFeatures;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,14 +103,8 @@ public final class ComponentFlags {
 
     /** Compares the observed flags and other settings of a component with the manifest. */
     public static List<Difference> differences(String part, Map<String, String> seen, ClusterView view, HostView host) {
-        var settings = seen.getOrDefault(PodPatches.ANNOTATION, "");
-        // Another tool's variables stay until the pod is regenerated, which checks for lost settings.
-        if (AdoptionCheck.ADOPTION.of(host).inherited().stream()
-                .anyMatch(setting ->
-                        setting.component().equals(part) && setting.kind().equals(Setting.ENV))) {
-            settings = settings.replace(PodPatches.COPIED_PROXY, "");
-        }
-        var others = PodPatches.differences(part, settings, PodPatches.annotation(view, host, part));
+        var others = PodPatches.differences(
+                part, seen.getOrDefault(PodPatches.ANNOTATION, ""), PodPatches.annotation(view, host, part));
         return Stream.concat(differences(part, seen, view.manifest()).stream(), others.stream())
                 .toList();
     }

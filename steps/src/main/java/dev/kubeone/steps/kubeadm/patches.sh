@@ -1,9 +1,17 @@
 #!/usr/bin/env bash
-# Purpose: functions for the patches that kubeadm applies whenever it generates a static pod.
+# Purpose: functions for the patches and variables that kubeadm applies whenever it generates a pod.
 # Inputs:  KUBEADM_PATCH_<n>, KUBEADM_PATCH_<n>__NAME   content and file name of each patch
 # Effect:  none by itself
 
 patches=$KUBEONE_STATE/patches
+
+# without_proxy: call it before kubeadm generates a pod, into which it would copy these variables with their passwords.
+without_proxy() {
+  local name
+  for name in $(compgen -e); do
+    if [[ ${name,,} == *_proxy ]]; then unset "$name"; fi
+  done
+}
 
 # write_patches: call it before kubeadm generates a static pod. Running pods do not depend on the directory.
 write_patches() {

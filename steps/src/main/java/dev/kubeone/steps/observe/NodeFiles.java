@@ -126,7 +126,11 @@ record NodeFiles(Collected host) {
         var settings = matches(path, "^ +" + Pattern.quote(PodPatches.ANNOTATION) + ": (.*)")
                 .findFirst()
                 .orElse("");
+        // Another tool's variables stay until the pod is regenerated, which checks for lost settings.
         if (!settings.matches(".*(proxy|extraEnvs|patches)\\..*")
+                && matches(STATE + "inherited", "^(env " + part + ") ")
+                        .findAny()
+                        .isEmpty()
                 && matches(path, "(?i)^ +- name: (https?_proxy)$").findAny().isPresent()) {
             settings += (settings.isEmpty() ? "" : ",") + PodPatches.COPIED_PROXY;
         }

@@ -38,7 +38,7 @@ raw units "$units"
 kubernetes=/etc/kubernetes
 state=/var/lib/kubeone
 for name in "${control_plane[@]}"; do show "$kubernetes/manifests/$name.yaml"; done
-show $kubernetes/pki/ca.crt /var/lib/kubelet/kubeadm-flags.env $state/{cluster,program-flags,upgrade-started,upgraded,record/version}
+show $kubernetes/pki/ca.crt /var/lib/kubelet/kubeadm-flags.env $state/{cluster,inherited,program-flags,upgrade-started,upgraded,record/version}
 if [[ -e $kubernetes/admin.conf ]]; then say cluster.adminConf true; fi
 if is_node; then say cluster.kubeletConf true; fi
 if [[ -d /var/lib/etcd/member || -d $(pod_file etcd data-dir)/member ]]; then say cluster.etcdData true; fi

@@ -1,5 +1,7 @@
 package dev.kubeone.steps.os;
 
+import static dev.kubeone.steps.step.ManagedFiles.HEADER;
+
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.plan.HostView;
 import java.util.List;
@@ -39,8 +41,6 @@ public final class HostFiles {
 
     /** The prefix of settings for which a larger value is also acceptable. */
     private static final String LIMITS = "fs.inotify.";
-
-    static final String HEADER = "# Written by kubeone; changes are undone.\n";
 
     private HostFiles() {}
 

@@ -7,6 +7,7 @@ import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
 import dev.kubeone.steps.firewall.FirewallRules;
+import dev.kubeone.steps.proxy.HostProxy;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -13,6 +13,8 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.proxy.HostProxy;
+import dev.kubeone.steps.proxy.SystemProxy;
 import dev.kubeone.steps.scripts.Script;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
             boolean networkManager,
             boolean needrestart,
             boolean selinuxEnforcing,
-            Optional<Proxy> proxy,
+            Optional<SystemProxy> proxy,
             List<Service> services,
             List<Job> otherJobs) {}
 
@@ -50,10 +52,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
     /** A pre-existing "name=value" for a setting that a node needs. */
     public record Sysctl(String file, String assignment) {}
 
-    /** The default of all systemd services, without its password. */
-    public record Proxy(String url, String noProxy, String https) {}
-
-    /** A running service of a node, and the {@link HostProxy#id} that its process has. */
+    /** A service of a node that runs with proxy settings, and their {@link HostProxy#id}. */
     public record Service(String name, String proxyId) {}
 
     public record Job(String name, String since) {}

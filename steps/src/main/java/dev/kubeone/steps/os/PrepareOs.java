@@ -10,6 +10,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.firewall.FirewallRules;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.proxy.HostProxy;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.ManagedFiles;

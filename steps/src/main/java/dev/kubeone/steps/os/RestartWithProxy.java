@@ -5,6 +5,7 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.proxy.HostProxy;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.ManagedFiles;
@@ -12,6 +13,8 @@ import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Restarts containerd and the kubelet if they run with other proxy settings than those that {@link PrepareOs} writes. */
 public final class RestartWithProxy implements HostStep<RestartWithProxy.Inputs>, ScriptStep {
@@ -23,12 +26,22 @@ public final class RestartWithProxy implements HostStep<RestartWithProxy.Inputs>
     }
 
     @Override
+    public boolean wanted(ClusterView view, HostView host) {
+        return !new HostProxy(view.manifest(), host).id().equals(HostProxy.NONE)
+                || !OsCheck.OS.of(host).services().isEmpty();
+    }
+
+    @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
         var id = new HostProxy(view.manifest(), host).id();
         var newLogin = ManagedFiles.hasOtherSecret(host, HostProxy.PATH);
-        var differences = OsCheck.OS.of(host).services().stream()
-                .filter(service -> newLogin || !service.proxyId().equals(id))
-                .map(service -> Difference.because(service.name() + " runs with other proxy settings"))
+        var running = OsCheck.OS.of(host).services().stream()
+                .collect(Collectors.toMap(OsCheck.Service::name, OsCheck.Service::proxyId));
+        var differences = Stream.of("containerd", "kubelet")
+                .filter(host.facts().software().activeUnits()::contains)
+                .filter(unit ->
+                        newLogin || !running.getOrDefault(unit, HostProxy.NONE).equals(id))
+                .map(unit -> Difference.because(unit + " runs with other proxy settings"))
                 .toList();
         return differences.isEmpty()
                 ? Optional.empty()

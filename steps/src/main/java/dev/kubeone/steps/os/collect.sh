@@ -64,7 +64,7 @@ if grep -rqsiE '^ *DefaultEnvironment=.*_proxy=' /etc/systemd/system.conf{,.d}; 
 fi
 for unit in containerd kubelet; do
   id=$(proxy_id "$unit")
-  if [[ -n $id ]]; then fact services "$unit" "$id"; fi
+  if [[ ${id:-none} != none ]]; then fact services "$unit" "$id"; fi
 done
 
 # A run observes hosts only while it has no job on them. A job that only waits exits by itself when a newer run starts.

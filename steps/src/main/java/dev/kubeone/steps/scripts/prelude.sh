@@ -16,14 +16,6 @@ fi
 
 changed() { echo "kubeone: changed $*"; }
 
-# without_proxy: call it before kubeadm generates a pod, into which it would copy these variables with their passwords.
-without_proxy() {
-  local name
-  for name in $(compgen -e); do
-    if [[ ${name,,} == *_proxy ]]; then unset "$name"; fi
-  done
-}
-
 # fail [--decision] <why> <next action>: fails the step with a cause and a next action for the operator. With --decision, the
 # step is not retried automatically.
 fail() {
@@ -47,9 +39,8 @@ write_file() {
   done
   # Explicit exits: errexit is off inside a function that is called as a condition.
   if [[ $content != "$template" ]]; then
-    install -d -m 700 "$KUBEONE_STATE/templates" || exit 1
     record=$KUBEONE_STATE/templates/$(sha256sum <<<"$path" | cut -d' ' -f1)
-    printf '%s' "$template" >"$record.text" || exit 1
+    install -d -m 700 "${record%/*}" && printf '%s' "$template" >"$record.text" || exit 1
     echo "$(sha256sum <"$record.text" | cut -d' ' -f1) $(printf '%s' "$content" | sha256sum | cut -d' ' -f1)" >"$record" || exit 1
   fi
   if [[ -f $path && $(stat -c %a "$path") == "${mode#0}" ]] && printf '%s' "$content" | cmp -s - "$path"; then return 1; fi

@@ -7,6 +7,8 @@ import java.util.Optional;
 
 /** Compares files on a host with their desired content. */
 public final class ManagedFiles {
+    public static final String HEADER = "# Written by kubeone; changes are undone.\n";
+
     /** What {@code observe/host.sh} reports instead of a digest. */
     private static final String OTHER_SECRET = "other-secret";
 

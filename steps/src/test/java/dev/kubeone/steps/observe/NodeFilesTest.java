@@ -81,6 +81,8 @@ spec:
                 "    env:\n    - name: https_proxy\n      value: marker\n");
 
         assertThat(observe().components().apiServerFlags()).isEqualTo(Map.of("kubeone.io/settings", "proxy.copied"));
+        host.file("/var/lib/kubeone/inherited", "env kube-apiserver https_proxy\n");
+        assertThat(observe().components().apiServerFlags()).isEmpty();
     }
 
     @Test

@@ -5,9 +5,9 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.steps.os.HostFiles;
-import dev.kubeone.steps.os.HostProxy;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.proxy.HostProxy;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.kubeone.steps.os;
+package dev.kubeone.steps.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -7,6 +7,7 @@ import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.manifest.Proxy;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.check.ScratchHost;
+import dev.kubeone.steps.os.OsCheck;
 import dev.kubeone.steps.secrets.Secrets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.kubeone.steps.os;
+package dev.kubeone.steps.proxy;
 
 import dev.kubeone.catalog.os.PackageManager;
 import dev.kubeone.hosts.Secret;
@@ -6,6 +6,7 @@ import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.secrets.Secrets;
+import dev.kubeone.steps.step.ManagedFiles;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -34,7 +35,7 @@ public record HostProxy(KubeOneCluster manifest, HostView host) {
             return "";
         }
         var proxy = manifest.proxy();
-        return HostFiles.HEADER
+        return ManagedFiles.HEADER
                 + lines("HTTP_PROXY", withLogin(proxy.http()))
                 + lines("HTTPS_PROXY", withLogin(proxy.https()))
                 + lines("NO_PROXY", joined(Stream.of(direct(), hosts(manifest))))
@@ -74,7 +75,7 @@ public record HostProxy(KubeOneCluster manifest, HostView host) {
                 "HTTP_PROXY", manifest.proxy().http(),
                 "HTTPS_PROXY",
                         ofSystem()
-                                .map(OsCheck.Proxy::https)
+                                .map(SystemProxy::https)
                                 .orElse(manifest.proxy().https())));
         variables.values().removeIf(String::isEmpty);
         if (!variables.isEmpty()) {
@@ -101,8 +102,8 @@ public record HostProxy(KubeOneCluster manifest, HostView host) {
                                 .collect(Collectors.joining(":"))));
     }
 
-    private Optional<OsCheck.Proxy> ofSystem() {
-        return OsCheck.OS.of(host).proxy().filter(any -> !manifest.proxy().configured());
+    private Optional<SystemProxy> ofSystem() {
+        return SystemProxy.of(host).filter(any -> !manifest.proxy().configured());
     }
 
     private String withLogin(String url) {
@@ -111,9 +112,7 @@ public record HostProxy(KubeOneCluster manifest, HostView host) {
 
     private String direct() {
         return joined(Stream.of(
-                manifest.proxy().noProxy(),
-                ofSystem().map(OsCheck.Proxy::noProxy).orElse(""),
-                networks(manifest)));
+                manifest.proxy().noProxy(), ofSystem().map(SystemProxy::noProxy).orElse(""), networks(manifest)));
     }
 
     private static String networks(KubeOneCluster manifest) {

@@ -24,6 +24,7 @@
     <module>manifests</module>
     <module>sealing</module>
     <module>hosts</module>
+    <module>transfer</module>
     <module>workflows</module>
     <module>steps</module>
     <module>activities</module>
@@ -63,6 +64,9 @@
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <jclouds.version>2.7.0</jclouds.version>
     <junit.version>6.1.3</junit.version>
+    <ipaddress.version>5.5.1</ipaddress.version>
+    <commons-text.version>1.15.0</commons-text.version>
+    <therapi.version>0.15.0</therapi.version>
     <jspecify.version>1.0.0</jspecify.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -188,6 +192,11 @@
       <dependency>
         <groupId>dev.kubeone</groupId>
         <artifactId>hosts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.kubeone</groupId>
+        <artifactId>transfer</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -393,6 +402,26 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.seancfoley</groupId>
+        <artifactId>ipaddress</artifactId>
+        <version>${ipaddress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-text</artifactId>
+        <version>${commons-text.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.therapi</groupId>
+        <artifactId>therapi-runtime-javadoc</artifactId>
+        <version>${therapi.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>profiles</artifactId>
+        <version>${aws.sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

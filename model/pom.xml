@@ -12,6 +12,14 @@
   <dependencies>
     <dependency>
       <groupId>dev.kubeone</groupId>
+      <artifactId>sealing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.github.seancfoley</groupId>
+      <artifactId>ipaddress</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.kubeone</groupId>
       <artifactId>catalog</artifactId>
     </dependency>
     <dependency>
@@ -34,28 +42,21 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>keep-released-factories</id>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <phase>process-classes</phase>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <classpathScope>test</classpathScope>
-              <arguments>
-                <argument>-classpath</argument>
-                <classpath/>
-                <argument>dev.kubeone.testing.BuilderFactories</argument>
-                <argument>${project.build.directory}/generated-sources/annotations</argument>
-                <argument>${project.build.outputDirectory}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- Keeps the Javadoc of the manifest's records, which is the text of the reference, the schema and the examples. -->
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>com.github.therapi</groupId>
+              <artifactId>therapi-runtime-javadoc-scribe</artifactId>
+              <version>${therapi.version}</version>
+            </path>
+          </annotationProcessorPaths>
+          <compilerArgs combine.children="append">
+            <arg>-Ajavadoc.packages=dev.kubeone.model.manifest</arg>
+          </compilerArgs>
+        </configuration>
       </plugin>
     </plugins>
   </build>

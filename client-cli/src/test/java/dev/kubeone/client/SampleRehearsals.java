@@ -131,6 +131,6 @@ public final class SampleRehearsals {
                 START + after,
                 START + after + took,
                 "done",
-                StepKind.ofOlder(name));
+                StepKind.usualFor(name));
     }
 }

@@ -15,6 +15,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.Stage;
+import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.model.run.Decision;
@@ -87,6 +88,9 @@ public final class Samples {
 
     private static PlannedStep component(String name, Difference... differences) {
         return PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor("ApplyComponent"))
+                .reason("")
                 .id("cluster/ApplyComponent/" + name)
                 .name("ApplyComponent")
                 .host(PlannedStep.CLUSTER)
@@ -124,6 +128,11 @@ public final class Samples {
                 .map(host -> new Lane(host, List.of(resetHost(host))))
                 .toList();
         return PlanBuilder.builder()
+                .action("")
+                .next(List.of())
+                .rollout(BatchPolicy.NONE)
+                .quarantined(Map.of())
+                .findings(List.of())
                 .kind(RunKind.RESET)
                 .cluster("prod")
                 .kubernetesVersion("1.34.4")
@@ -146,6 +155,10 @@ public final class Samples {
                 "set labels, annotations and taints",
                 1_700_000_000_000L);
         return PlanBuilder.builder()
+                .action("")
+                .next(List.of())
+                .rollout(BatchPolicy.NONE)
+                .quarantined(Map.of())
                 .kind(RunKind.RECONCILE)
                 .cluster("prod")
                 .kubernetesVersion("1.34.4")
@@ -172,6 +185,10 @@ public final class Samples {
     private static Plan upgrade(List<String> workers) {
         var rollout = new BatchPolicy(List.of(new BatchPolicy.Group("", "1", workers)), false, 1);
         var gate = PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor("CheckWorkloads"))
+                .subject(Subject.ofHost("cluster"))
+                .differences(List.of())
                 .id("cluster/CheckWorkloads/batch")
                 .name("CheckWorkloads")
                 .host("cluster")
@@ -184,6 +201,10 @@ public final class Samples {
                 .map(host -> new Lane(host, List.of(prepare(host))))
                 .toList();
         return PlanBuilder.builder()
+                .action("")
+                .next(List.of())
+                .quarantined(Map.of())
+                .findings(List.of())
                 .kind(RunKind.UPGRADE)
                 .cluster("prod")
                 .kubernetesVersion("1.34.4")
@@ -199,6 +220,10 @@ public final class Samples {
 
     private static PlannedStep resetHost(String host) {
         return PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor("ResetHost"))
+                .subject(Subject.ofHost(host))
+                .differences(List.of())
                 .id(host + "/ResetHost")
                 .name("ResetHost")
                 .host(host)
@@ -212,6 +237,11 @@ public final class Samples {
 
     public static Plan plan(List<Stage> stages, List<Blocker> blockers, String hash) {
         return PlanBuilder.builder()
+                .action("")
+                .next(List.of())
+                .rollout(BatchPolicy.NONE)
+                .quarantined(Map.of())
+                .findings(List.of())
                 .kind(RunKind.INSTALL)
                 .cluster("prod")
                 .kubernetesVersion("1.34.4")
@@ -226,6 +256,9 @@ public final class Samples {
 
     public static PlannedStep prepare(String host) {
         return PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor("PrepareOs"))
+                .differences(List.of())
                 .id(host + "/PrepareOs")
                 .name("PrepareOs")
                 .host(host)
@@ -239,6 +272,10 @@ public final class Samples {
 
     public static PlannedStep init() {
         return PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor("KubeadmInit"))
+                .subject(Subject.ofHost("cp-1"))
+                .differences(List.of())
                 .id("cp-1/KubeadmInit")
                 .name("KubeadmInit")
                 .host("cp-1")
@@ -253,6 +290,9 @@ public final class Samples {
     public static RunStatus status(RunState state, List<StepStatus> steps) {
         var ended = state.over() ? ZERO + 75_000 : 0;
         return RunStatusBuilder.builder()
+                .awaitedPart("")
+                .action("")
+                .next(List.of())
                 .cluster("prod")
                 .kind(RunKind.INSTALL)
                 .kubernetesVersion("1.34.4")
@@ -342,6 +382,7 @@ public final class Samples {
     public static StepStatus step(
             PlannedStep step, StepState state, long fromMs, long toMs, long hostMs, String message, Failure failure) {
         return StepStatusBuilder.builder()
+                .warnings(List.of())
                 .id(step.id())
                 .name(step.name())
                 .host(step.host())

@@ -25,7 +25,7 @@ public final class HelmClient {
      *
      * @throws HelmFailedException if the release is not deployed
      */
-    public void install(HelmRelease release) {
+    public void install(DesiredRelease release) {
         prepared(release, files -> {
             var command = Helm.install(files.chart())
                     .createNamespace()
@@ -45,7 +45,7 @@ public final class HelmClient {
     }
 
     /** Upgrades an existing release, discarding its previous values. */
-    public void upgrade(HelmRelease release) {
+    public void upgrade(DesiredRelease release) {
         prepared(release, files -> {
             var command = Helm.upgrade(files.chart())
                     .resetValues()
@@ -66,7 +66,7 @@ public final class HelmClient {
 
     private record Inputs(String chart, Path kubeconfig, List<Path> values) {}
 
-    private static void prepared(HelmRelease release, Consumer<Inputs> deployment) {
+    private static void prepared(DesiredRelease release, Consumer<Inputs> deployment) {
         try (var directory = new TemporaryDirectory(TEMPORARY)) {
             var values = new ArrayList<Path>();
             for (var text : release.values()) {

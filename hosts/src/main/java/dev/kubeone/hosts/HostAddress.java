@@ -30,32 +30,6 @@ public record HostAddress(
         @Nullable HostAddress bastion,
         String sudoPassword) {
 
-    /** For a user who needs no sudo password. */
-    public HostAddress(
-            String name,
-            String host,
-            int port,
-            String user,
-            String privateKeyFile,
-            String passphrase,
-            String certificateFile,
-            String hostPublicKey,
-            String agentSocket,
-            @Nullable HostAddress bastion) {
-        this(
-                name,
-                host,
-                port,
-                user,
-                privateKeyFile,
-                passphrase,
-                certificateFile,
-                hostPublicKey,
-                agentSocket,
-                bastion,
-                "");
-    }
-
     public HostAddress withoutSudoPassword() {
         return new HostAddress(
                 name,

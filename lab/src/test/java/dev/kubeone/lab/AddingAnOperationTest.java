@@ -37,11 +37,11 @@ class AddingAnOperationTest {
     @Test
     @Slow
     void reportsAWorkflowAndACommandThatAreNotListed() throws Exception {
-        assertThat(build(without("Workflows.java", "Commands.java"))
+        assertThat(build(without("RunWorkflows.java", "Commands.java"))
                         .get("missing")
                         .lines())
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("AuditWorkflow", "Workflows.ALL"),
+                        line -> assertThat(line).contains("AuditWorkflow", "RunWorkflows"),
                         line -> assertThat(line).contains("AUDIT", "StartRunCommand"));
     }
 
@@ -101,7 +101,7 @@ class AddingAnOperationTest {
                         "RunKind.java",
                         "Operations.java",
                         "RunContracts.java",
-                        "Workflows.java",
+                        "RunWorkflows.java",
                         "AuditWorkflow.java",
                         "AuditWorkflowImpl.java",
                         "AuditCommand.java",

@@ -9,11 +9,14 @@ import dev.kubeone.model.etcd.MemberStatus;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.health.Health;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.StepInputBuilder;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.PlannedStepBuilder;
+import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.etcd.space.EtcdMaintainer;
 import dev.kubeone.steps.etcd.space.FullEtcd;
 import dev.kubeone.steps.step.Step;
@@ -197,6 +200,10 @@ class EtcdSpaceIT {
     /** The services have no Kubernetes API, so a step that uses it fails. */
     private StepResult run(Step<?> step) {
         var planned = PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor(step.name()))
+                .subject(Subject.ofHost(PlannedStep.CLUSTER))
+                .differences(List.of())
                 .id("cluster/" + step.name())
                 .name(step.name())
                 .host(PlannedStep.CLUSTER)
@@ -206,6 +213,9 @@ class EtcdSpaceIT {
                 .policy(StepPolicy.DEFAULT)
                 .build();
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId("testrun1")
                 .step(planned)

@@ -12,11 +12,13 @@ import dev.kubeone.hosts.ssh.SshHosts;
 import dev.kubeone.hosts.ssh.SshOptions;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -28,7 +30,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepServices;
@@ -79,13 +81,17 @@ final class InProcess implements AutoCloseable {
         var seen = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(manifest, seen, kind, addons));
-        return look.plan(new PlanRequest(kind, manifest, addons, new ClusterFacts(seen, api), options));
+        var api = look.observeApi(new ApiRequest(manifest, seen, kind, addons, false, false, List.of()));
+        return look.plan(
+                new PlanRequest(kind, manifest, addons, new ClusterFacts(seen, api, FormerHosts.NONE), options));
     }
 
     /** @param run the run ID; a finished step is not started again in the same run */
     StepResult run(KubeOneCluster manifest, PlannedStep step, String run, long fence) {
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster(cluster)
                 .runId(run)
                 .fence(fence)
@@ -94,7 +100,7 @@ final class InProcess implements AutoCloseable {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(ObjectSource.of(step, manifest, addons))
                 .build();
-        return Operations.step(step.name()).run(new StepContext(input, services, this::hear));
+        return Steps.named(step.name()).run(new StepContext(input, services, this::hear));
     }
 
     /** Returns all progress messages that steps have reported. */

@@ -3,6 +3,7 @@ package dev.kubeone.lab;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
@@ -36,7 +37,7 @@ public final class OperationParts implements Function<Path, Map<String, String>>
         var found = new TreeMap<String, String>();
         for (var type : WorkflowTypes.all()) {
             if (Workflows.ALL.stream().noneMatch(type.contract()::isAssignableFrom)) {
-                missing.add(type.type() + " needs a class in Workflows.ALL");
+                missing.add(type.type() + " needs a class in RunWorkflows or Workflows.ALL");
             }
         }
         Stream.of(RunKind.values())
@@ -56,8 +57,8 @@ public final class OperationParts implements Function<Path, Map<String, String>>
                     Class.forName("dev.kubeone.client.command.StartRunCommand").getDeclaredMethod("kind");
             all.setAccessible(true);
             starts.setAccessible(true);
-            var commands = ((List<?>) all.invoke(null))
-                    .stream().flatMap(OperationParts::withSubcommands).toList();
+            var commands = ((Map<?, ?>) all.invoke(null))
+                    .values().stream().flatMap(OperationParts::withSubcommands).toList();
             for (var command : commands) {
                 if (starts.getDeclaringClass().isInstance(command)
                         && kinds(command, starts).contains(kind)) {
@@ -71,8 +72,9 @@ public final class OperationParts implements Function<Path, Map<String, String>>
     }
 
     private static Stream<Object> withSubcommands(Object command) {
-        var subcommands = new CommandLine(command).getSubcommands().values().stream();
-        return Stream.concat(Stream.of(command), subcommands.map(CommandLine::<Object>getCommand));
+        var line = new CommandLine(command);
+        return Stream.concat(Stream.of(line), line.getSubcommands().values().stream())
+                .map(CommandLine::<Object>getCommand);
     }
 
     /** The kinds that a command starts without flags, and with each of its switches. */
@@ -113,7 +115,10 @@ public final class OperationParts implements Function<Path, Map<String, String>>
         var desired = DesiredCluster.of(cluster.manifest(), Example.COMPONENTS).with(RunOptions.of(new Ticket(ticket)));
         var plan = Planner.plan(
                 kind,
-                ClusterView.of(desired, new ClusterFacts(hosts, cluster.facts().api()), OsCatalog.shipped()));
+                ClusterView.of(
+                        desired,
+                        new ClusterFacts(hosts, cluster.facts().api(), FormerHosts.NONE),
+                        OsCatalog.shipped()));
         return plan.nothingToDo()
                 ? "nothing to do"
                 : plan.steps().map(PlannedStep::name).distinct().collect(Collectors.joining(", "));

@@ -8,7 +8,7 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.testing.Tier;
 import java.io.IOException;
@@ -100,7 +100,7 @@ class StepHarnessE2E {
     }
 
     private void prove(RunKind kind, KubeOneCluster manifest, PlannedStep step, long fence) {
-        var scripted = Operations.step(step.name()) instanceof ScriptStep;
+        var scripted = Steps.named(step.name()) instanceof ScriptStep;
         if (scripted && !step.gate()) {
             kill(manifest, step, fence);
         }

@@ -9,10 +9,13 @@ import dev.kubeone.hosts.ssh.SshHosts;
 import dev.kubeone.hosts.ssh.SshOptions;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.StepInputBuilder;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStepBuilder;
+import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.snapshots.BackupStore;
@@ -45,6 +48,10 @@ public final class StepRunner implements AutoCloseable {
     /** @param host the host's display name, or "cluster" */
     public StepResult run(Step<?> step, String host, Map<String, String> inputs) {
         var planned = PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor(step.name()))
+                .subject(Subject.ofHost(host))
+                .differences(List.of())
                 .id(host + "/" + step.name())
                 .name(step.name())
                 .host(host)
@@ -58,6 +65,9 @@ public final class StepRunner implements AutoCloseable {
                 .findFirst()
                 .orElseGet(manifest::leader);
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster(cluster)
                 .runId("testrun1")
                 .fence(System.currentTimeMillis())

@@ -32,7 +32,7 @@ record AppliedObject(KubeObject object) {
     }
 
     /** Returns the record with these objects added. */
-    static ClusterRecord into(ClusterRecord record, List<AppliedObject> objects, long nowMs) {
+    static SimulatedApiState into(SimulatedApiState record, List<AppliedObject> objects, long nowMs) {
         var all = new TreeMap<>(record.objects());
         var deployments = new TreeMap<>(record.deployments());
         var podNetwork = record.podNetworkSinceMs();

@@ -7,8 +7,8 @@ import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ApiFactsNodeFactsBuilder;
 import dev.kubeone.model.manifest.Taint;
-import dev.kubeone.simulation.ClusterRecord.NodeSettings;
 import dev.kubeone.simulation.HostModel.Membership;
+import dev.kubeone.simulation.SimulatedApiState.NodeSettings;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
@@ -48,8 +48,8 @@ final class ClusterModel {
         return name;
     }
 
-    ClusterRecord record() {
-        return ClusterRecord.read(world.directory(), name);
+    SimulatedApiState record() {
+        return SimulatedApiState.read(world.directory(), name);
     }
 
     List<Member> members() {
@@ -112,7 +112,7 @@ final class ClusterModel {
                                         member.model().controlPlaneVersion())
                                 .orElseThrow())
                         .thenComparingLong(member -> -member.membership().sinceMs()))
-                .orElseThrow(() -> ClusterStore.refused(
+                .orElseThrow(() -> SimulatedApiStore.refused(
                         "reach the Kubernetes API", "the cluster " + name + " has no control plane"));
     }
 
@@ -129,9 +129,10 @@ final class ClusterModel {
                         .findFirst();
     }
 
-    private NodeFacts node(Member member, ClusterRecord record, boolean closed) {
+    private NodeFacts node(Member member, SimulatedApiState record, boolean closed) {
         var settings = settings(member, record);
         return ApiFactsNodeFactsBuilder.builder()
+                .problem("")
                 .name(member.node())
                 .ready(ready(member, record))
                 .controlPlane(member.model().controlPlane())
@@ -144,7 +145,7 @@ final class ClusterModel {
                 .build();
     }
 
-    private List<Taint> taints(Member member, NodeSettings settings, ClusterRecord record) {
+    private List<Taint> taints(Member member, NodeSettings settings, SimulatedApiState record) {
         var others = settings.taints().stream()
                 .filter(taint -> !taint.equals(UNINITIALIZED))
                 .toList();
@@ -154,7 +155,7 @@ final class ClusterModel {
     }
 
     /** Whether a built-in or user-provided pod network is applied. */
-    private boolean cloudControllerRuns(ClusterRecord record) {
+    private boolean cloudControllerRuns(SimulatedApiState record) {
         var now = world.clock().nowMs() - world.clock().scaledMs(PODS_READY);
         return record.deployments().entrySet().stream()
                 .anyMatch(
@@ -162,7 +163,7 @@ final class ClusterModel {
     }
 
     /** The stored metadata, or the metadata that the node registered with. */
-    NodeSettings settings(Member member, ClusterRecord record) {
+    NodeSettings settings(Member member, SimulatedApiState record) {
         var set = record.nodes().get(member.node());
         return set != null
                 ? set
@@ -180,13 +181,13 @@ final class ClusterModel {
         return labels;
     }
 
-    boolean ready(Member member, ClusterRecord record) {
+    boolean ready(Member member, SimulatedApiState record) {
         return readyAtMs(member, record) <= world.clock().nowMs()
                 && member.host().reachable();
     }
 
     /** A node becomes Ready shortly after both it and the pod network exist. */
-    private long readyAtMs(Member member, ClusterRecord record) {
+    private long readyAtMs(Member member, SimulatedApiState record) {
         if (record.podNetworkSinceMs() == 0) {
             return Long.MAX_VALUE;
         }

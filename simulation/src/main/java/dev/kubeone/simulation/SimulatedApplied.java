@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The record of applied digests in a simulated cluster. */
-record SimulatedApplied(ClusterStore store) implements AppliedRecord {
+record SimulatedApplied(SimulatedApiStore store) implements AppliedRecord {
     @Override
     public void add(String name, String digest) {
-        store.change(record -> record.withApplied(ClusterStore.with(record.applied(), name, digest)));
+        store.change(record -> record.withApplied(SimulatedApiStore.with(record.applied(), name, digest)));
     }
 
     @Override
     public void remove(String name) {
-        store.change(record -> record.withApplied(ClusterStore.without(record.applied(), name)));
+        store.change(record -> record.withApplied(SimulatedApiStore.without(record.applied(), name)));
     }
 
     @Override

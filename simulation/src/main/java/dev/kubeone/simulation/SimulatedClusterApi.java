@@ -20,12 +20,12 @@ import dev.kubeone.steps.kubernetes.pods.Probes;
 import dev.kubeone.steps.kubernetes.pods.Workloads;
 import java.util.stream.Stream;
 
-/** The Kubernetes API of a simulated cluster, backed by a {@link ClusterStore}. */
+/** The Kubernetes API of a simulated cluster, backed by a {@link SimulatedApiStore}. */
 final class SimulatedClusterApi implements ClusterApi {
-    private final ClusterStore store;
+    private final SimulatedApiStore store;
 
     SimulatedClusterApi(SimulatedWorld world, String cluster) {
-        this.store = new ClusterStore(world, world.cluster(cluster));
+        this.store = new SimulatedApiStore(world, world.cluster(cluster));
     }
 
     @Override

@@ -99,7 +99,7 @@ final class SimulatedCommand {
         scopes.stream()
                 .filter(scope -> world.cluster(scope).members().isEmpty())
                 .forEach(scope -> {
-                    ClusterRecord.change(world.directory(), scope, record -> ClusterRecord.EMPTY);
+                    SimulatedApiState.change(world.directory(), scope, record -> SimulatedApiState.EMPTY);
                     DrainRecord.change(world.directory(), scope, record -> DrainRecord.EMPTY);
                 });
         return success("");

@@ -4,7 +4,7 @@ import dev.kubeone.steps.kubernetes.ControlPlanes;
 import java.util.Optional;
 
 /** Static pods of a simulated cluster. */
-record SimulatedControlPlanes(ClusterStore store) implements ControlPlanes {
+record SimulatedControlPlanes(SimulatedApiStore store) implements ControlPlanes {
     @Override
     public Optional<String> whyNotRunning(String node) {
         return store.cluster()

@@ -7,7 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
 /** Tracks which simulated nodes are cordoned and when their drains started. */
-record SimulatedCordons(ClusterStore store) {
+record SimulatedCordons(SimulatedApiStore store) {
     boolean closed(String node) {
         return store.drains().closed().containsKey(node);
     }

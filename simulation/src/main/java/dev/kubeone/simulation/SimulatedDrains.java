@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates pods and evictions. Each worker node has two pods of one Deployment and one DaemonSet pod. */
-record SimulatedDrains(ClusterStore store) implements Drains {
+record SimulatedDrains(SimulatedApiStore store) implements Drains {
     private static final Duration TIME_TO_END = Duration.ofSeconds(3);
     private static final int PODS = 2;
     private static final String NAMESPACE = "shop";

@@ -1,8 +1,8 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.steps.kubernetes.pods.GateJobs;
-import dev.kubeone.steps.kubernetes.pods.JobRun;
-import dev.kubeone.steps.kubernetes.pods.JobRun.State;
+import dev.kubeone.steps.kubernetes.pods.KubernetesJobRun;
+import dev.kubeone.steps.kubernetes.pods.KubernetesJobRun.State;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates Kubernetes Jobs. Every CronJob exists, and its Jobs finish after a delay. */
-record SimulatedJobs(ClusterStore store) implements GateJobs {
+record SimulatedJobs(SimulatedApiStore store) implements GateJobs {
     private static final Duration TAKES = Duration.ofSeconds(6);
     private static final int MOST = 100;
 
@@ -34,7 +34,7 @@ record SimulatedJobs(ClusterStore store) implements GateJobs {
 
     /** Like the real implementation, uses the first name in a series whose Job has not failed. */
     @Override
-    public JobRun start(String namespace, String cronJob, String name) {
+    public KubernetesJobRun start(String namespace, String cronJob, String name) {
         for (var n = 1; n <= MOST; n++) {
             var own = name + "-" + n;
             make(
@@ -49,7 +49,7 @@ record SimulatedJobs(ClusterStore store) implements GateJobs {
     }
 
     @Override
-    public JobRun startHook(String namespace, String cronJob, String name, Map<String, String> variables) {
+    public KubernetesJobRun startHook(String namespace, String cronJob, String name, Map<String, String> variables) {
         return start(namespace, cronJob, name);
     }
 
@@ -65,15 +65,15 @@ record SimulatedJobs(ClusterStore store) implements GateJobs {
     }
 
     @Override
-    public JobRun find(String namespace, String name) {
+    public KubernetesJobRun find(String namespace, String name) {
         var job = read().jobs().get(namespace + "/" + name);
         if (job == null) {
-            return new JobRun(name, State.FAILED, "it was deleted");
+            return new KubernetesJobRun(name, State.FAILED, "it was deleted");
         }
         if (store.nowMs() < job.atMs() + store.world().clock().scaledMs(TAKES)) {
-            return new JobRun(name, State.RUNNING, "1 pod running");
+            return new KubernetesJobRun(name, State.RUNNING, "1 pod running");
         }
-        return new JobRun(name, job.why().isEmpty() ? State.SUCCEEDED : State.FAILED, job.why());
+        return new KubernetesJobRun(name, job.why().isEmpty() ? State.SUCCEEDED : State.FAILED, job.why());
     }
 
     private void make(String key, Faults.@Nullable Failing fault) {

@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
  * Simulates MachineDeployments and their controller. Cluster faults: {@code machines pool-a} makes the provider fail
  * with the fault's text, {@code join pool-a} stops new machines from joining, and {@code cluster-api} removes that API.
  */
-record SimulatedMachines(ClusterStore store) implements Machines {
+record SimulatedMachines(SimulatedApiStore store) implements Machines {
     @Override
     public List<MachineDeployment> deployments() {
         return new TreeMap<>(now().pools())
@@ -100,6 +100,7 @@ record SimulatedMachines(ClusterStore store) implements Machines {
                 .flatMap(pool -> pool.machines().stream())
                 .filter(Made::ready)
                 .map(made -> ApiFactsNodeFactsBuilder.builder()
+                        .problem("")
                         .name(made.name())
                         .ready(true)
                         .schedulable(!made.leaving())

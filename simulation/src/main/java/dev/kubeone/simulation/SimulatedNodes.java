@@ -2,7 +2,7 @@ package dev.kubeone.simulation;
 
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.manifest.Taint;
-import dev.kubeone.simulation.ClusterRecord.NodeSettings;
+import dev.kubeone.simulation.SimulatedApiState.NodeSettings;
 import dev.kubeone.steps.kubernetes.Cordon;
 import dev.kubeone.steps.kubernetes.ManagedTaints;
 import dev.kubeone.steps.kubernetes.Nodes;
@@ -19,14 +19,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The Node objects of a simulated cluster. */
-record SimulatedNodes(ClusterStore store) implements Nodes {
+record SimulatedNodes(SimulatedApiStore store) implements Nodes {
     @Override
     public boolean setMetadata(
             String node, Map<String, String> labels, Map<String, String> annotations, @Nullable List<Taint> taints) {
         var member = store.cluster()
                 .node(node)
-                .orElseThrow(
-                        () -> ClusterStore.refused("set labels of node " + node, "nodes \"" + node + "\" not found"));
+                .orElseThrow(() ->
+                        SimulatedApiStore.refused("set labels of node " + node, "nodes \"" + node + "\" not found"));
         var before = store.cluster().settings(member, store.record());
         var after = new NodeSettings(
                 merged(before.labels(), labels),
@@ -34,7 +34,7 @@ record SimulatedNodes(ClusterStore store) implements Nodes {
                 taints == null
                         ? before.taints()
                         : new ManagedTaints(before.annotations()).merged(before.taints(), taints));
-        store.change(record -> record.withNodes(ClusterStore.with(record.nodes(), node, after)));
+        store.change(record -> record.withNodes(SimulatedApiStore.with(record.nodes(), node, after)));
         return !after.equals(before);
     }
 
@@ -42,7 +42,7 @@ record SimulatedNodes(ClusterStore store) implements Nodes {
     @Override
     public boolean remove(String node) {
         var there = store.cluster().node(node).isPresent();
-        store.change(record -> record.withNodes(ClusterStore.without(record.nodes(), node)));
+        store.change(record -> record.withNodes(SimulatedApiStore.without(record.nodes(), node)));
         return there;
     }
 

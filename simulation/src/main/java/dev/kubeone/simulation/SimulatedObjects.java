@@ -7,7 +7,7 @@ import dev.kubeone.steps.kubernetes.ClusterObjects;
 import java.util.List;
 
 /** The objects of a simulated cluster, stored as digests. */
-record SimulatedObjects(ClusterStore store) implements ClusterObjects {
+record SimulatedObjects(SimulatedApiStore store) implements ClusterObjects {
     @Override
     public int apply(List<KubeObject> given) {
         var objects = AppliedObject.of(given);

@@ -1,12 +1,12 @@
 package dev.kubeone.simulation;
 
-import dev.kubeone.simulation.ClusterRecord.Probe;
+import dev.kubeone.simulation.SimulatedApiState.Probe;
 import dev.kubeone.steps.kubernetes.pods.PolicyProbe;
 import java.util.List;
 import java.util.Optional;
 
 /** A probe pod of a simulated cluster. Its policy is enforced unless the cluster has the fault "network policies". */
-record SimulatedPolicyProbe(ClusterStore store, String uid) implements PolicyProbe {
+record SimulatedPolicyProbe(SimulatedApiStore store, String uid) implements PolicyProbe {
 
     static boolean blocked(SimulatedWorld world, String cluster, String uid) {
         return world.cluster(cluster).record().probes().containsKey(key(uid))
@@ -30,12 +30,12 @@ record SimulatedPolicyProbe(ClusterStore store, String uid) implements PolicyPro
     @Override
     public void deny() {
         store.change(record ->
-                record.withProbes(ClusterStore.with(record.probes(), key(uid), new Probe(uid, store.nowMs()))));
+                record.withProbes(SimulatedApiStore.with(record.probes(), key(uid), new Probe(uid, store.nowMs()))));
     }
 
     @Override
     public void allow() {
-        store.change(record -> record.withProbes(ClusterStore.without(record.probes(), key(uid))));
+        store.change(record -> record.withProbes(SimulatedApiStore.without(record.probes(), key(uid))));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.kubeone.simulation;
 
-import dev.kubeone.simulation.ClusterRecord.Probe;
+import dev.kubeone.simulation.SimulatedApiState.Probe;
 import dev.kubeone.steps.kubernetes.pods.PolicyProbe;
 import dev.kubeone.steps.kubernetes.pods.ProbeSet;
 import dev.kubeone.steps.kubernetes.pods.Probes;
@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Probe pods of a simulated cluster. */
-record SimulatedProbes(ClusterStore store) implements Probes {
+record SimulatedProbes(SimulatedApiStore store) implements Probes {
     @Override
     public String start(String node, String image) {
         var fresh = new Probe(UUID.randomUUID().toString(), store.nowMs());
         store.change(record -> record.probes().containsKey(node)
                 ? record
-                : record.withProbes(ClusterStore.with(record.probes(), node, fresh)));
+                : record.withProbes(SimulatedApiStore.with(record.probes(), node, fresh)));
         return Objects.requireNonNull(store.record().probes().get(node), "the probe pod was not stored")
                 .uid();
     }
@@ -28,7 +28,7 @@ record SimulatedProbes(ClusterStore store) implements Probes {
 
     @Override
     public void delete(String node) {
-        store.change(record -> record.withProbes(ClusterStore.without(record.probes(), node)));
+        store.change(record -> record.withProbes(SimulatedApiStore.without(record.probes(), node)));
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.kubeone.steps.kubernetes.ServiceUrl;
 import java.util.List;
 
 /** The Services of a simulated cluster, all of which respond. */
-record SimulatedServiceQueries(ClusterStore store) implements ServiceQueries {
+record SimulatedServiceQueries(SimulatedApiStore store) implements ServiceQueries {
     private static final int OK = 200;
 
     @Override
@@ -24,7 +24,7 @@ record SimulatedServiceQueries(ClusterStore store) implements ServiceQueries {
             case "default/kubernetes" -> network + "1";
             case "kube-system/kube-dns" -> network + "10";
             default ->
-                throw ClusterStore.refused(
+                throw SimulatedApiStore.refused(
                         "look up service " + service, "there is no service " + namespace + "/" + service);
         };
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The object sets of a simulated cluster. Volumes and namespace contents count as user data; custom resources are not
  * simulated.
  */
-record SimulatedSets(ClusterStore store) implements ObjectSets {
+record SimulatedSets(SimulatedApiStore store) implements ObjectSets {
     @Override
     public int apply(Map<String, List<KubeObject>> sets) {
         var changed = 0;
@@ -30,7 +30,7 @@ record SimulatedSets(ClusterStore store) implements ObjectSets {
             store.change(record -> {
                 var members =
                         Stream.concat(record.sets().getOrDefault(set.getKey(), List.of()).stream(), keys.stream());
-                return record.withSets(ClusterStore.with(record.sets(), set.getKey(), members.toList()));
+                return record.withSets(SimulatedApiStore.with(record.sets(), set.getKey(), members.toList()));
             });
         }
         return changed;
@@ -45,7 +45,7 @@ record SimulatedSets(ClusterStore store) implements ObjectSets {
     @Override
     public Pruned prune(List<String> sets, Set<String> objects, Set<String> deleteData) {
         var pruned = prune(leftovers((set, key) -> sets.contains(set) || objects.contains(id(key)), deleteData));
-        sets.forEach(set -> store.change(record -> record.withSets(ClusterStore.without(record.sets(), set))));
+        sets.forEach(set -> store.change(record -> record.withSets(SimulatedApiStore.without(record.sets(), set))));
         return pruned;
     }
 

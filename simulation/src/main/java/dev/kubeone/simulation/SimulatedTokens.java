@@ -7,7 +7,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 
 /** Join tokens of a simulated cluster: only their digests are kept. */
-record SimulatedTokens(ClusterStore store) implements JoinTokens {
+record SimulatedTokens(SimulatedApiStore store) implements JoinTokens {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** Uses the real format, so that redaction applies. */
@@ -17,13 +17,14 @@ record SimulatedTokens(ClusterStore store) implements JoinTokens {
         letters = letters.substring(letters.length() - 22);
         var token = new Secret(letters.substring(0, 6) + "." + letters.substring(6));
         var until = store.nowMs() + lifetime.toMillis();
-        store.change(
-                record -> record.withTokens(ClusterStore.with(record.tokens(), ClusterModel.digest(token), until)));
+        store.change(record ->
+                record.withTokens(SimulatedApiStore.with(record.tokens(), ClusterModel.digest(token), until)));
         return token;
     }
 
     @Override
     public void delete(Secret token) {
-        store.change(record -> record.withTokens(ClusterStore.without(record.tokens(), ClusterModel.digest(token))));
+        store.change(
+                record -> record.withTokens(SimulatedApiStore.without(record.tokens(), ClusterModel.digest(token))));
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Deployments of a simulated cluster. */
-record SimulatedWorkloads(ClusterStore store) implements Workloads {
+record SimulatedWorkloads(SimulatedApiStore store) implements Workloads {
     @Override
     public List<Workload> all() {
         return store.record().deployments().entrySet().stream()

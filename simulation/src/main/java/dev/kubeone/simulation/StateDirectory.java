@@ -3,6 +3,7 @@ package dev.kubeone.simulation;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.model.stored.StoredJson;
 import dev.kubeone.simulation.SimulatedHost.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 /** Stores the simulation's state. Files are replaced atomically. */
 final class StateDirectory {
     private static final JsonMapper JSON = JsonMapper.builder()
+            .addModule(new StoredJson())
             .enable(SerializationFeature.INDENT_OUTPUT)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

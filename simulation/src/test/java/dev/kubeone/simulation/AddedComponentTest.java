@@ -11,16 +11,18 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.manifests.images.ClusterImage;
 import dev.kubeone.manifests.images.ClusterImages;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.fields.Defaults;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.Features;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.RegistryConfiguration;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -33,10 +35,11 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
 import java.nio.file.Path;
@@ -58,7 +61,7 @@ class AddedComponentTest {
 
     private final KubeOneCluster without = ExampleCluster.named("demo");
     private final KubeOneCluster manifest = without.toBuilder()
-            .features(FeaturesBuilder.builder()
+            .features(Defaults.of(Features.class).toBuilder()
                     .alwaysPullImages(new Features.Toggle(true))
                     .build())
             .build();
@@ -114,7 +117,7 @@ class AddedComponentTest {
     void itIsAppliedAndRepairedAfterDrift() {
         plan(RunKind.INSTALL).steps().forEach(this::run);
         assertThat(plan(RunKind.INSTALL).nothingToDo()).isTrue();
-        ClusterRecord.change(world.directory(), "demo", record -> {
+        SimulatedApiState.change(world.directory(), "demo", record -> {
             var left = new TreeMap<>(record.objects());
             assertThat(left.remove("Deployment tracing/collector")).isNotNull();
             return record.withObjects(left, record.deployments(), record.podNetworkSinceMs());
@@ -138,7 +141,7 @@ class AddedComponentTest {
             assertThat(run(step, null).message()).isEqualTo("2 objects removed");
         });
         assertThat(plan(RunKind.RECONCILE, without).nothingToDo()).isTrue();
-        assertThat(ClusterRecord.read(world.directory(), "demo").objects())
+        assertThat(SimulatedApiState.read(world.directory(), "demo").objects())
                 .doesNotContainKey("Deployment tracing/collector")
                 .isNotEmpty();
     }
@@ -231,6 +234,10 @@ class AddedComponentTest {
         var text = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: old}\n";
         for (var name : List.of("DeployMetricsServer", "ApplyAddons")) {
             var older = PlannedStepBuilder.builder()
+                    .after(List.of())
+                    .kind(StepKind.usualFor(name))
+                    .subject(Subject.ofHost("cluster"))
+                    .differences(List.of())
                     .id("cluster/" + name)
                     .name(name)
                     .host("cluster")
@@ -247,7 +254,7 @@ class AddedComponentTest {
                     .containsEntry("metrics-server", "d-DeployMetricsServer")
                     .containsEntry("user-addons", "d-ApplyAddons");
         }
-        assertThat(ClusterRecord.read(world.directory(), "demo").objects()).containsKey("ConfigMap default/old");
+        assertThat(SimulatedApiState.read(world.directory(), "demo").objects()).containsKey("ConfigMap default/old");
     }
 
     @Test
@@ -267,10 +274,15 @@ class AddedComponentTest {
         var hosts = wanted.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(wanted, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(wanted, hosts, kind, ExampleCluster.addons()));
+        var api =
+                look.observeApi(new ApiRequest(wanted, hosts, kind, ExampleCluster.addons(), false, false, List.of()));
         Set<DriftKind> fix = EnumSet.allOf(DriftKind.class);
         return look.plan(new PlanRequest(
-                kind, wanted, ExampleCluster.addons(), new ClusterFacts(hosts, api), RunOptions.NONE.withFix(fix)));
+                kind,
+                wanted,
+                ExampleCluster.addons(),
+                new ClusterFacts(hosts, api, FormerHosts.NONE),
+                RunOptions.NONE.withFix(fix)));
     }
 
     private StepResult run(PlannedStep step) {
@@ -283,6 +295,9 @@ class AddedComponentTest {
                 .findFirst()
                 .orElseGet(manifest::leader);
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId("run-1")
                 .fence(1)
@@ -291,7 +306,7 @@ class AddedComponentTest {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(source)
                 .build();
-        return Operations.step(step.name())
+        return Steps.named(step.name())
                 .run(new StepContext(input, SimulatedServices.of(world), time.progress(line -> {})));
     }
 }

@@ -7,13 +7,15 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
+import dev.kubeone.model.fields.Defaults;
 import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.Features;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.StaticWorkers;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -24,7 +26,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
@@ -32,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,7 +61,7 @@ class ApplyOnSimulatedHostsTest {
     /** Returns the manifest with metrics-server disabled. */
     private static KubeOneCluster without(KubeOneCluster manifest) {
         return manifest.toBuilder()
-                .features(FeaturesBuilder.builder()
+                .features(Defaults.of(Features.class).toBuilder()
                         .metricsServer(new Features.MetricsServer(false))
                         .build())
                 .build();
@@ -165,8 +168,10 @@ class ApplyOnSimulatedHostsTest {
         var hosts = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(manifest, hosts, kind, ExampleCluster.addons()));
-        return look.plan(new PlanRequest(kind, manifest, ExampleCluster.addons(), new ClusterFacts(hosts, api), ALL));
+        var api = look.observeApi(
+                new ApiRequest(manifest, hosts, kind, ExampleCluster.addons(), false, false, List.of()));
+        return look.plan(new PlanRequest(
+                kind, manifest, ExampleCluster.addons(), new ClusterFacts(hosts, api, FormerHosts.NONE), ALL));
     }
 
     private void run(KubeOneCluster manifest, PlannedStep step, long fence) {
@@ -175,6 +180,9 @@ class ApplyOnSimulatedHostsTest {
                 .findFirst()
                 .orElseGet(manifest::leader);
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId("run-" + fence)
                 .fence(fence)
@@ -184,6 +192,6 @@ class ApplyOnSimulatedHostsTest {
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         var services = SimulatedServices.of(world, EncryptedBackups.in(folder));
-        Operations.step(step.name()).run(new StepContext(input, services, time.progress(line -> {})));
+        Steps.named(step.name()).run(new StepContext(input, services, time.progress(line -> {})));
     }
 }

@@ -6,11 +6,13 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -21,7 +23,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -111,17 +113,20 @@ class ChangedManifestTest {
         var hosts = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(manifest, hosts, kind, FileBundle.EMPTY));
+        var api = look.observeApi(new ApiRequest(manifest, hosts, kind, FileBundle.EMPTY, false, false, List.of()));
         return look.plan(new PlanRequest(
                 kind,
                 manifest,
                 FileBundle.EMPTY,
-                new ClusterFacts(hosts, api),
+                new ClusterFacts(hosts, api, FormerHosts.NONE),
                 RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class))));
     }
 
     private static void run(KubeOneCluster manifest, PlannedStep step) {
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId("run-1")
                 .fence(1)
@@ -131,7 +136,7 @@ class ChangedManifestTest {
                 .source(ObjectSource.of(step, manifest, FileBundle.EMPTY))
                 .build();
         List<String> output = new ArrayList<>();
-        Operations.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
+        Steps.named(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
     }
 
     private static HostConfig target(KubeOneCluster manifest, PlannedStep step) {

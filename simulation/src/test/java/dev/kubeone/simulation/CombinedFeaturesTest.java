@@ -65,7 +65,7 @@ class CombinedFeaturesTest {
             fix.removeIf(each -> leaving.isEmpty() && each != kept && (each == omitted || random.nextBoolean()));
         }
         var options = kind == RunKind.APPLY
-                ? RunOptions.of(new RunKind.ApplyOptions(fix, !leaving.isEmpty()))
+                ? RunOptions.of(new RunKind.ApplyOptions(fix, !leaving.isEmpty(), false))
                 : ALL.withFix(fix);
         var metrics = random.nextInt(3) > 0;
         var virtualIp = random.nextInt(4) == 0;

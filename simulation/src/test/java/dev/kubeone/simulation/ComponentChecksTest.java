@@ -7,6 +7,7 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.ClusterNetworkBuilder;
 import dev.kubeone.model.manifest.Cni;
@@ -14,6 +15,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -24,7 +26,7 @@ import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepContext;
@@ -84,10 +86,10 @@ class ComponentChecksTest {
 
     @Test
     void anAddonThatIsNotReadyIsAWarning() throws IOException {
-        ClusterRecord.change(
+        SimulatedApiState.change(
                 world.directory(),
                 "demo",
-                record -> record.withApplied(ClusterStore.without(record.applied(), "user-addons")));
+                record -> record.withApplied(SimulatedApiStore.without(record.applied(), "user-addons")));
         var gate = step(plan(RunKind.APPLY), READINESS);
         fault("pod kube-system/pod-network", "ImagePullBackOff");
 
@@ -105,7 +107,7 @@ class ComponentChecksTest {
 
         assertThatThrownBy(() -> run(gate, new SkippedTime()))
                 .hasMessageContaining("canal to enforce a deny policy on w-1");
-        assertThat(ClusterRecord.read(world.directory(), "demo").probes()).isEmpty();
+        assertThat(SimulatedApiState.read(world.directory(), "demo").probes()).isEmpty();
     }
 
     @Test
@@ -120,7 +122,7 @@ class ComponentChecksTest {
         assertThat(time.now()).isEqualTo(began);
 
         var neverStarted = Map.of("kube-system/metrics-server", Long.MAX_VALUE, "shop/web", Long.MAX_VALUE);
-        ClusterRecord.change(
+        SimulatedApiState.change(
                 world.directory(),
                 "demo",
                 record -> record.withObjects(record.objects(), neverStarted, record.podNetworkSinceMs()));
@@ -185,7 +187,10 @@ class ComponentChecksTest {
         var hosts = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var facts = new ClusterFacts(hosts, look.observeApi(new ApiRequest(manifest, hosts, kind, addons)));
+        var facts = new ClusterFacts(
+                hosts,
+                look.observeApi(new ApiRequest(manifest, hosts, kind, addons, false, false, List.of())),
+                FormerHosts.NONE);
         var plan = look.plan(new PlanRequest(
                 kind, manifest, addons, facts, RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class))));
         assertThat(plan.blockers()).isEmpty();
@@ -194,6 +199,9 @@ class ComponentChecksTest {
 
     private StepResult run(PlannedStep step, StepTime time) {
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId("run-1")
                 .fence(1)
@@ -214,6 +222,6 @@ class ComponentChecksTest {
                 return time;
             }
         };
-        return Operations.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), progress));
+        return Steps.named(step.name()).run(new StepContext(input, SimulatedServices.of(world), progress));
     }
 }

@@ -97,7 +97,7 @@ class ContainerdOnSimulatedHostsTest {
         var containerd =
                 new PackageSources.ContainerdPackages(sources.containerd().repositoryURL(), version);
         return cluster.toBuilder()
-                .packageSources(new PackageSources(sources.kubernetes(), containerd, sources.cniPlugins()))
+                .packageSources(new PackageSources(sources.kubernetes(), containerd, sources.cniPlugins(), null))
                 .build();
     }
 

@@ -1,23 +1,23 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.model.digest.Sha256;
+import dev.kubeone.model.fields.Defaults;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProviderBuilder;
-import dev.kubeone.model.manifest.ClusterNetworkBuilder;
+import dev.kubeone.model.manifest.ClusterNetwork;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.ContainerRuntime;
 import dev.kubeone.model.manifest.Containerd;
 import dev.kubeone.model.manifest.ContainerdRegistry;
 import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.Features;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.HostConfigBuilder;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.KubeOneClusterBuilder;
 import dev.kubeone.model.manifest.KubeProxy;
+import dev.kubeone.model.manifest.KubeletConfig;
 import dev.kubeone.model.manifest.PackageSources;
 import dev.kubeone.model.manifest.Proxy;
 import dev.kubeone.model.manifest.RegistryConfiguration;
@@ -79,7 +79,7 @@ public final class ExampleCluster {
         return one.toBuilder()
                 .controlPlane(ControlPlane.of(moved(one.controlPlane().hosts(), prefix)))
                 .staticWorkers(new StaticWorkers(moved(one.staticWorkers().hosts(), prefix)))
-                .apiEndpoint(new ApiEndpoint(prefix + 1, 6443, List.of()))
+                .apiEndpoint(new ApiEndpoint(prefix + 1, 6443, List.of(), "", null, null))
                 .build();
     }
 
@@ -111,7 +111,7 @@ public final class ExampleCluster {
 
     /** @param passphrase reference to the passphrase of the hosts' key */
     public static KubeOneCluster named(String name, Map<String, ContainerdRegistry> registries, String passphrase) {
-        return KubeOneClusterBuilder.builder()
+        return Defaults.of(KubeOneCluster.class).toBuilder()
                 .apiVersion("kubeone.k8c.io/v1beta2")
                 .kind("KubeOneCluster")
                 .name(name)
@@ -120,14 +120,17 @@ public final class ExampleCluster {
                         host(2, List.of(CONTROL_PLANE), Map.of(), passphrase),
                         host(3, List.of(CONTROL_PLANE), Map.of(), passphrase))))
                 .staticWorkers(new StaticWorkers(List.of(host(4, List.of(), Map.of("tier", "web"), passphrase))))
-                .apiEndpoint(new ApiEndpoint("192.0.2.10", 6443, List.of()))
+                .apiEndpoint(new ApiEndpoint("192.0.2.10", 6443, List.of(), "", null, null))
                 .cloudProvider(CloudProviderBuilder.builder()
+                        .cloudConfig("")
+                        .csiConfig("")
+                        .secretProviderClassName("")
                         .none(new CloudProvider.None())
                         .build())
                 .versions(new Versions("1.34.4"))
                 .containerRuntime(
                         new ContainerRuntime(new Containerd(registries, false, "registry.k8s.io/pause:3.10.1")))
-                .clusterNetwork(ClusterNetworkBuilder.builder()
+                .clusterNetwork(Defaults.of(ClusterNetwork.class).toBuilder()
                         .podSubnet("10.244.0.0/16")
                         .serviceSubnet("10.96.0.0/12")
                         .serviceDomainName("cluster.local")
@@ -139,7 +142,7 @@ public final class ExampleCluster {
                 .addons(Addons.ofFolder("addons"))
                 .systemPackages(new SystemPackages(true))
                 .registryConfiguration(new RegistryConfiguration("", false))
-                .features(FeaturesBuilder.builder()
+                .features(Defaults.of(Features.class).toBuilder()
                         .metricsServer(new Features.MetricsServer(true))
                         .build())
                 .packageSources(new PackageSources(
@@ -149,7 +152,8 @@ public final class ExampleCluster {
                                 "https://dl.k8s.io/release"),
                         new PackageSources.ContainerdPackages("https://download.docker.com/linux", ""),
                         new PackageSources.CniPlugins(
-                                "https://github.com/containernetworking/plugins/releases/download")))
+                                "https://github.com/containernetworking/plugins/releases/download"),
+                        null))
                 .build();
     }
 
@@ -174,6 +178,10 @@ public final class ExampleCluster {
     private static HostConfig host(int n, List<Taint> taints, Map<String, String> labels, String passphrase) {
         var address = address(n);
         return HostConfigBuilder.builder()
+                .ipv6Addresses(List.of())
+                .annotations(Map.of())
+                .kubelet(Defaults.of(KubeletConfig.class))
+                .sudoPassword("")
                 .publicAddress(address)
                 .privateAddress(address)
                 .sshPort(22)

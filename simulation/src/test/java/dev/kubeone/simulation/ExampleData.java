@@ -1,7 +1,6 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.model.backup.Backup;
-import dev.kubeone.model.backup.BackupBuilder;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.steps.etcd.data.MemberData;
 import dev.kubeone.steps.recover.Survivors;
@@ -34,15 +33,12 @@ final class ExampleData {
     }
 
     static RestorePoint restorePointForNewHosts() {
-        var backup = BackupBuilder.builder()
-                .cluster("demo")
-                .name("b1")
+        var backup = Backup.ofSnapshot("demo", "b1", "")
                 .kind(Backup.Kind.FULL)
                 .kubernetesVersion("1.33.13")
                 .endpoint("192.0.2.10:6443")
                 .caHash("ca")
                 .revision(50)
-                .encryptionConfig("")
                 .build();
         return restorePoint(backup, List.of(), Optional.empty());
     }

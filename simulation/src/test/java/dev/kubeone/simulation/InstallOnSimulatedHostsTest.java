@@ -6,12 +6,14 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProviderBuilder;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -22,7 +24,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.StepContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -116,6 +118,9 @@ class InstallOnSimulatedHostsTest {
     private KubeOneCluster onHetzner() {
         return manifest.toBuilder()
                 .cloudProvider(CloudProviderBuilder.builder()
+                        .cloudConfig("")
+                        .csiConfig("")
+                        .secretProviderClassName("")
                         .hetzner(new CloudProvider.Hetzner("1", null))
                         .external(true)
                         .build())
@@ -139,13 +144,21 @@ class InstallOnSimulatedHostsTest {
         var hosts = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(manifest, hosts, RunKind.INSTALL, ExampleCluster.addons()));
+        var api = look.observeApi(
+                new ApiRequest(manifest, hosts, RunKind.INSTALL, ExampleCluster.addons(), false, false, List.of()));
         return look.plan(new PlanRequest(
-                RunKind.INSTALL, manifest, ExampleCluster.addons(), new ClusterFacts(hosts, api), RunOptions.NONE));
+                RunKind.INSTALL,
+                manifest,
+                ExampleCluster.addons(),
+                new ClusterFacts(hosts, api, FormerHosts.NONE),
+                RunOptions.NONE));
     }
 
     private StepResult run(PlannedStep step) {
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId(runId)
                 .fence(1)
@@ -155,7 +168,7 @@ class InstallOnSimulatedHostsTest {
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         List<String> output = new ArrayList<>();
-        return Operations.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
+        return Steps.named(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
     }
 
     private HostConfig target(PlannedStep step) {

@@ -9,6 +9,7 @@ import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.CloudProvider;
@@ -23,6 +24,7 @@ import dev.kubeone.model.manifest.OperatingSystemManager;
 import dev.kubeone.model.manifest.Versions;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -35,7 +37,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
@@ -74,6 +76,9 @@ class MachinesOnSimulatedHostsTest {
                 .toList();
         return manifest.toBuilder()
                 .cloudProvider(CloudProviderBuilder.builder()
+                        .cloudConfig("")
+                        .csiConfig("")
+                        .secretProviderClassName("")
                         .hetzner(new CloudProvider.Hetzner("", null))
                         .build())
                 .machineController(new MachineController(true))
@@ -84,7 +89,17 @@ class MachinesOnSimulatedHostsTest {
 
     private static ProviderSpec provider(Map<String, String> annotations) {
         return new ProviderSpec(
-                Map.of("serverType", "cx32"), annotations, null, null, null, null, null, "ubuntu", null, null, "");
+                Map.of("serverType", "cx32"),
+                annotations,
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                "ubuntu",
+                Map.of(),
+                null,
+                "");
     }
 
     @Test
@@ -127,6 +142,9 @@ class MachinesOnSimulatedHostsTest {
                 .toList();
         var aws = with(usual, 1, "pool-a").toBuilder()
                 .cloudProvider(CloudProviderBuilder.builder()
+                        .cloudConfig("")
+                        .csiConfig("")
+                        .secretProviderClassName("")
                         .aws(new CloudProvider.Aws("", null))
                         .build())
                 .controlPlane(ControlPlane.of(unnamed))
@@ -143,12 +161,18 @@ class MachinesOnSimulatedHostsTest {
 
     @Test
     void machinesOfClusterApiAreRolledOutLikeOthersWhereTheClusterKnowsThem() throws IOException {
-        var template = new DynamicWorker.Template("infrastructure.example.test", "ExampleTemplate", "workers");
+        var template =
+                new DynamicWorker.InfrastructureTemplate("infrastructure.example.test", "ExampleTemplate", "workers");
         var pool = new DynamicWorker(
                 "pool-a",
                 2,
                 provider(Map.of()),
-                new DynamicWorker.ClusterApi("", "default", Map.of(), template, template));
+                new DynamicWorker.ClusterApi(
+                        "",
+                        "default",
+                        Map.of(),
+                        new DynamicWorker.BootstrapTemplate(template.apiGroup(), template.kind(), template.name()),
+                        template));
         var theirs = manifest.toBuilder().dynamicWorkers(List.of(pool)).build();
 
         fault("cluster-api", "");
@@ -257,7 +281,7 @@ class MachinesOnSimulatedHostsTest {
         carryOut(plan, one);
         assertThat(kubelets()).hasSize(8);
 
-        var removal = plan(RunKind.APPLY, one, RunOptions.of(new RunKind.ApplyOptions(ALL.fix(), true)));
+        var removal = plan(RunKind.APPLY, one, RunOptions.of(new RunKind.ApplyOptions(ALL.fix(), true, false)));
         assertThat(ids(removal)).containsExactly("cluster/RemoveMachines/pool-b");
         carryOut(removal, one);
         assertThat(kubelets()).hasSize(5);
@@ -319,7 +343,8 @@ class MachinesOnSimulatedHostsTest {
     void aResetDeletesMachinesFirstUnlessTheyAreKept() {
         carryOut(plan(RunKind.INSTALL, manifest, ALL), manifest);
 
-        assertThat(ids(plan(RunKind.RESET, manifest, RunOptions.of(new RunKind.ResetOptions(false, true)))))
+        assertThat(ids(plan(
+                        RunKind.RESET, manifest, RunOptions.of(new RunKind.ResetOptions(false, true, false, false)))))
                 .noneMatch(id -> id.contains("RemoveMachines"));
         var plan = plan(RunKind.RESET, manifest, RunOptions.NONE);
         assertThat(plan.stages().stream().map(stage -> stage.title()))
@@ -357,8 +382,10 @@ class MachinesOnSimulatedHostsTest {
         var hosts = wanted.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(wanted, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(wanted, hosts, kind, ExampleCluster.addons()));
-        return look.plan(new PlanRequest(kind, wanted, ExampleCluster.addons(), new ClusterFacts(hosts, api), options));
+        var api =
+                look.observeApi(new ApiRequest(wanted, hosts, kind, ExampleCluster.addons(), false, false, List.of()));
+        return look.plan(new PlanRequest(
+                kind, wanted, ExampleCluster.addons(), new ClusterFacts(hosts, api, FormerHosts.NONE), options));
     }
 
     private void carryOut(Plan plan, KubeOneCluster wanted) {
@@ -373,6 +400,9 @@ class MachinesOnSimulatedHostsTest {
                 .findFirst()
                 .orElseGet(wanted::leader);
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId("run-" + fence)
                 .fence(fence)
@@ -382,6 +412,6 @@ class MachinesOnSimulatedHostsTest {
                 .source(ObjectSource.of(step, wanted, ExampleCluster.addons()))
                 .build();
         var services = SimulatedServices.of(world, EncryptedBackups.in(folder));
-        return Operations.step(step.name()).run(new StepContext(input, services, time.progress(said::add)));
+        return Steps.named(step.name()).run(new StepContext(input, services, time.progress(said::add)));
     }
 }

@@ -6,11 +6,13 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.FindingsRequest;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -23,7 +25,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
@@ -131,7 +133,7 @@ class ReconcileOnSimulatedHostsTest {
         var facts = facts(RunKind.INSTALL);
         var api = facts.api().toBuilder().etcdMembers(List.of("cp-1", "cp-3")).build();
 
-        var plan = plan(RunKind.INSTALL, NOTHING, new ClusterFacts(facts.hosts(), api));
+        var plan = plan(RunKind.INSTALL, NOTHING, new ClusterFacts(facts.hosts(), api, FormerHosts.NONE));
 
         assertThat(plan.nothingToDo()).isTrue();
         assertThat(plan.findings())
@@ -174,12 +176,16 @@ class ReconcileOnSimulatedHostsTest {
         var hosts = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(manifest, hosts, kind, ExampleCluster.addons()));
-        return new ClusterFacts(hosts, api);
+        var api = look.observeApi(
+                new ApiRequest(manifest, hosts, kind, ExampleCluster.addons(), false, false, List.of()));
+        return new ClusterFacts(hosts, api, FormerHosts.NONE);
     }
 
     private void run(PlannedStep step) {
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId("run-1")
                 .fence(1)
@@ -188,8 +194,7 @@ class ReconcileOnSimulatedHostsTest {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
-        Operations.step(step.name())
-                .run(new StepContext(input, SimulatedServices.of(world), time.progress(line -> {})));
+        Steps.named(step.name()).run(new StepContext(input, SimulatedServices.of(world), time.progress(line -> {})));
     }
 
     private HostConfig target(PlannedStep step) {

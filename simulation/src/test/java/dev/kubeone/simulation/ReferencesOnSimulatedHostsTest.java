@@ -10,6 +10,7 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.manifest.CustomFile;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
@@ -31,8 +32,8 @@ import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
-import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.planner.Planner;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.secrets.WorkerSources;
 import dev.kubeone.steps.step.StepContext;
@@ -237,7 +238,10 @@ class ReferencesOnSimulatedHostsTest {
 
     private ClusterFacts facts(KubeOneCluster manifest) {
         var hosts = List.of(activities().observeHost(new HostRequest(manifest, manifest.leader())));
-        return new ClusterFacts(hosts, activities().observeApi(new ApiRequest(manifest, hosts, RunKind.APPLY, files)));
+        return new ClusterFacts(
+                hosts,
+                activities().observeApi(new ApiRequest(manifest, hosts, RunKind.APPLY, files, false, false, List.of())),
+                FormerHosts.NONE);
     }
 
     private Plan plan(KubeOneCluster manifest) {
@@ -251,6 +255,8 @@ class ReferencesOnSimulatedHostsTest {
 
     private void run(KubeOneCluster manifest, PlannedStep step) {
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId("run-1")
                 .fence(1)
@@ -260,6 +266,6 @@ class ReferencesOnSimulatedHostsTest {
                 .files(files.named().referredToBy(step.inputs().values()))
                 .source(ObjectSource.of(step, manifest, files))
                 .build();
-        Operations.step(step.name()).run(new StepContext(services().secrets().opened(input), services(), line -> {}));
+        Steps.named(step.name()).run(new StepContext(services().secrets().opened(input), services(), line -> {}));
     }
 }

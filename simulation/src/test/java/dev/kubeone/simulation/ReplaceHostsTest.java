@@ -29,10 +29,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReplaceHostsTest {
 
     private static final RunOptions APPLY = RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class));
-    static final RunOptions REMOVE = APPLY.and(new RunKind.ApplyOptions(APPLY.fix(), true));
+    static final RunOptions REMOVE = APPLY.and(new RunKind.ApplyOptions(APPLY.fix(), true, false));
     private static final KubeOneCluster OLD = ExampleCluster.named("demo", "1.34.4", 2);
     private static final KubeOneCluster NEW = ExampleCluster.replacing(OLD, any -> true);
-    static final ApiEndpoint VIRTUAL_IP = new ApiEndpoint("192.0.2.100", 8443, List.of(), "192.0.2.100", null);
+    static final ApiEndpoint VIRTUAL_IP = new ApiEndpoint("192.0.2.100", 8443, List.of(), "192.0.2.100", null, null);
     private static final String UNREACHABLE = "unreachableUntil: " + Long.MAX_VALUE;
 
     @TempDir

@@ -7,6 +7,7 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
@@ -14,6 +15,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -24,7 +26,7 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,13 +128,21 @@ class ResetOnSimulatedHostsTest {
         var hosts = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(manifest, hosts, RunKind.INSTALL, FileBundle.EMPTY));
+        var api = look.observeApi(
+                new ApiRequest(manifest, hosts, RunKind.INSTALL, FileBundle.EMPTY, false, false, List.of()));
         return look.plan(new PlanRequest(
-                kind, manifest, ExampleCluster.addons(), new ClusterFacts(hosts, api), RunOptions.NONE));
+                kind,
+                manifest,
+                ExampleCluster.addons(),
+                new ClusterFacts(hosts, api, FormerHosts.NONE),
+                RunOptions.NONE));
     }
 
     private StepResult run(PlannedStep step) {
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId("run-1")
                 .fence(1)
@@ -142,7 +152,7 @@ class ResetOnSimulatedHostsTest {
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
         List<String> output = new ArrayList<>();
-        return Operations.step(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
+        return Steps.named(step.name()).run(new StepContext(input, SimulatedServices.of(world), output::add));
     }
 
     private HostConfig target(PlannedStep step) {

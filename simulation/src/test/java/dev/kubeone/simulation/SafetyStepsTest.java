@@ -12,6 +12,7 @@ import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
@@ -19,6 +20,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -28,13 +30,15 @@ import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.backup.SnapshotEtcd;
 import dev.kubeone.steps.drain.DrainNode;
 import dev.kubeone.steps.drain.UncordonNode;
 import dev.kubeone.steps.kubernetes.Cordon;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.Step;
@@ -88,10 +92,10 @@ class SafetyStepsTest {
         var hosts = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var facts = new ClusterFacts(hosts, ApiFacts.NONE);
+        var facts = new ClusterFacts(hosts, ApiFacts.NONE, FormerHosts.NONE);
         look.plan(new PlanRequest(RunKind.INSTALL, manifest, ExampleCluster.addons(), facts, RunOptions.NONE))
                 .steps()
-                .forEach(step -> run(Operations.step(step.name()), step, "install"));
+                .forEach(step -> run(Steps.named(step.name()), step, "install"));
     }
 
     @Test
@@ -249,7 +253,8 @@ class SafetyStepsTest {
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
 
-        var safety = look.observeApi(new ApiRequest(manifest, hosts, RunKind.UPGRADE, FileBundle.EMPTY))
+        var safety = look.observeApi(
+                        new ApiRequest(manifest, hosts, RunKind.UPGRADE, FileBundle.EMPTY, false, false, List.of()))
                 .safety();
         assertThat(safety.etcd())
                 .hasSize(3)
@@ -257,7 +262,8 @@ class SafetyStepsTest {
         assertThat(safety.budgets())
                 .singleElement()
                 .satisfies(budget -> assertThat(budget.name()).isEqualTo("shop/web"));
-        assertThat(look.observeApi(new ApiRequest(manifest, hosts, RunKind.INSTALL, FileBundle.EMPTY))
+        assertThat(look.observeApi(new ApiRequest(
+                                manifest, hosts, RunKind.INSTALL, FileBundle.EMPTY, false, false, List.of()))
                         .safety()
                         .etcd())
                 .isEmpty();
@@ -274,6 +280,10 @@ class SafetyStepsTest {
     private StepResult snapshot(String runId) {
         var inputs = Map.of("KEEP", "2", "VERSION", "1.33.1");
         var step = PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor("SnapshotEtcd"))
+                .subject(Subject.ofHost("cluster"))
+                .differences(List.of())
                 .id("cluster/SnapshotEtcd")
                 .name("SnapshotEtcd")
                 .host("cluster")
@@ -293,6 +303,10 @@ class SafetyStepsTest {
 
     private static PlannedStep step(String name, Map<String, String> inputs) {
         return PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor(name))
+                .subject(Subject.ofHost("w-1"))
+                .differences(List.of())
                 .id("w-1/" + name)
                 .name(name)
                 .host("w-1")
@@ -317,6 +331,9 @@ class SafetyStepsTest {
                 .findFirst()
                 .orElseGet(manifest::leader);
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId(runId)
                 .fence(System.currentTimeMillis())

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SimulatedJobTest {
-    private static final HostAddress CP1 = new HostAddress("cp-1", "192.0.2.11", 22, "root", "", "", "", "", "", null);
+    private static final HostAddress CP1 =
+            new HostAddress("cp-1", "192.0.2.11", 22, "root", "", "", "", "", "", null, "");
     private static final Map<String, String> KUBERNETES = Map.of("KUBERNETES_VERSION", "1.34.4", "VARIANT", "debian");
 
     @TempDir

@@ -7,10 +7,12 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -20,11 +22,12 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.workflows.connection.WorkflowJson;
 import io.temporal.common.converter.DataConverter;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,14 +97,17 @@ class SizesTest {
         var hosts = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(manifest, hosts, kind, FileBundle.EMPTY));
-        var facts = new ClusterFacts(hosts, api);
+        var api = look.observeApi(new ApiRequest(manifest, hosts, kind, FileBundle.EMPTY, false, false, List.of()));
+        var facts = new ClusterFacts(hosts, api, FormerHosts.NONE);
         return new Look(
                 facts, look.plan(new PlanRequest(kind, manifest, ExampleCluster.addons(), facts, RunOptions.NONE)));
     }
 
     private void run(KubeOneCluster manifest, PlannedStep step) {
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId("run-1")
                 .fence(1)
@@ -113,7 +119,7 @@ class SizesTest {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
-        Operations.step(step.name())
+        Steps.named(step.name())
                 .run(new StepContext(input, SimulatedServices.of(world, EncryptedBackups.in(folder)), any -> {}));
     }
 }

@@ -16,6 +16,7 @@ import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -28,8 +29,8 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
-import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.planner.Planner;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepClock;
@@ -184,7 +185,7 @@ final class StepHarness {
     }
 
     private void prove(KubeOneCluster manifest, PlannedStep step, String run, int fence) {
-        var scripted = Operations.step(step.name()) instanceof ScriptStep;
+        var scripted = Steps.named(step.name()) instanceof ScriptStep;
         if (scripted && !step.gate()) {
             cutOff(manifest, step, run, fence);
         }
@@ -298,6 +299,8 @@ final class StepHarness {
         }
         var members = leaving.stream().filter(host -> leavingMembers.contains(host.displayName()));
         var input = StepInputBuilder.builder()
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster(manifest.name())
                 .runId(run)
                 .fence(fence)
@@ -310,7 +313,7 @@ final class StepHarness {
                 .build();
         var services = SimulatedServices.of(world, backups());
         var observer = new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time));
-        return Operations.step(step.name())
+        return Steps.named(step.name())
                 .run(new StepContext(input, services, time.progress(line -> {}), observer::diagnose));
     }
 

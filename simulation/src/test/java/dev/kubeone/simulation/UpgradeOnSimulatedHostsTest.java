@@ -7,10 +7,12 @@ import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.HostRequest;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
 import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunOptions;
@@ -20,10 +22,8 @@ import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.index.Features;
 import dev.kubeone.steps.observe.HostObserver;
-import dev.kubeone.steps.planner.Operations;
-import dev.kubeone.steps.step.Step;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.StepClock;
 import dev.kubeone.steps.step.StepContext;
 import java.nio.file.Path;
@@ -69,17 +69,20 @@ class UpgradeOnSimulatedHostsTest {
         var names = new TreeSet<String>();
         plan.steps().forEach(step -> names.add(step.name()));
         assertThat(names)
-                .contains("ConfigureRepositories", "RecordFiles")
-                .containsAll(Operations.of(RunKind.UPGRADE).phases().steps().stream()
-                        .map(Step::name)
-                        .filter(name ->
-                                Features.steps().stream().map(Step::name).noneMatch(name::equals))
-                        .filter(name -> !name.matches(
-                                "FetchUpdates|InstallUpdates|RebootHost|CheckBoot|CheckPodNetwork|RecordCompletion"))
-                        .filter(name -> !List.of(
-                                        "FindVersion", "CheckHttp", "CheckJob", "CheckNetworkPolicy", "PruneBundle")
-                                .contains(name))
-                        .toList());
+                .contains(
+                        "ConfigureRepositories",
+                        "RecordFiles",
+                        "TakeBackup",
+                        "UpgradeKubeadm",
+                        "PrefetchUpgrade",
+                        "KubeadmUpgradeApply",
+                        "KubeadmUpgradeNode",
+                        "CheckControlPlane",
+                        "DrainNode",
+                        "UpgradeKubelet",
+                        "UncordonNode",
+                        "CheckWorkloads",
+                        "CheckComponents");
 
         plan.steps().forEach(step -> run(RunKind.UPGRADE, after, step));
 
@@ -192,9 +195,14 @@ class UpgradeOnSimulatedHostsTest {
         var hosts = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(manifest, hosts, kind, ExampleCluster.addons()));
+        var api = look.observeApi(
+                new ApiRequest(manifest, hosts, kind, ExampleCluster.addons(), false, false, List.of()));
         return look.plan(new PlanRequest(
-                kind, manifest, ExampleCluster.addons(), new ClusterFacts(hosts, api), RunOptions.NONE));
+                kind,
+                manifest,
+                ExampleCluster.addons(),
+                new ClusterFacts(hosts, api, FormerHosts.NONE),
+                RunOptions.NONE));
     }
 
     private StepResult run(RunKind kind, KubeOneCluster manifest, PlannedStep step) {
@@ -203,6 +211,9 @@ class UpgradeOnSimulatedHostsTest {
 
     private StepResult run(String run, long fence, KubeOneCluster manifest, PlannedStep step) {
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .runId(run)
                 .fence(fence)
@@ -211,7 +222,7 @@ class UpgradeOnSimulatedHostsTest {
                 .controlPlanes(manifest.controlPlane().hosts())
                 .source(ObjectSource.of(step, manifest, ExampleCluster.addons()))
                 .build();
-        return Operations.step(step.name())
+        return Steps.named(step.name())
                 .run(new StepContext(
                         input, SimulatedServices.of(world, EncryptedBackups.in(folder)), time.progress(line -> {})));
     }

@@ -4,28 +4,30 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.ComponentFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.facts.HostFacts.Machine;
 import dev.kubeone.model.facts.HostFacts.Os;
 import dev.kubeone.model.facts.HostFacts.Software;
 import dev.kubeone.model.facts.HostFactsBuilder;
+import dev.kubeone.model.facts.RecordFacts;
+import dev.kubeone.model.fields.Defaults;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProviderBuilder;
-import dev.kubeone.model.manifest.ClusterNetworkBuilder;
+import dev.kubeone.model.manifest.ClusterNetwork;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.ContainerRuntime;
 import dev.kubeone.model.manifest.Containerd;
 import dev.kubeone.model.manifest.ContainerdRegistry;
 import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.Features;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.HostConfigBuilder;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.KubeOneClusterBuilder;
 import dev.kubeone.model.manifest.KubeProxy;
 import dev.kubeone.model.manifest.KubeletConfig;
 import dev.kubeone.model.manifest.PackageSources;
@@ -56,7 +58,7 @@ public final class Example {
     private Example() {}
 
     public static KubeOneCluster manifest() {
-        return KubeOneClusterBuilder.builder()
+        return Defaults.of(KubeOneCluster.class).toBuilder()
                 .apiVersion("kubeone.k8c.io/v1beta2")
                 .kind("KubeOneCluster")
                 .name("demo")
@@ -65,13 +67,16 @@ public final class Example {
                         controlPlane("cp-2", "192.0.2.12"),
                         controlPlane("cp-3", "192.0.2.13"))))
                 .staticWorkers(new StaticWorkers(List.of(worker("w-1", "192.0.2.14"))))
-                .apiEndpoint(new ApiEndpoint("192.0.2.10", 6443, List.of("Demo.Example.com")))
+                .apiEndpoint(new ApiEndpoint("192.0.2.10", 6443, List.of("Demo.Example.com"), "", null, null))
                 .cloudProvider(CloudProviderBuilder.builder()
+                        .cloudConfig("")
+                        .csiConfig("")
+                        .secretProviderClassName("")
                         .none(new CloudProvider.None())
                         .build())
                 .versions(new Versions("1.34.4"))
                 .containerRuntime(new ContainerRuntime(new Containerd(Map.of(), false, "registry.k8s.io/pause:3.10.1")))
-                .clusterNetwork(ClusterNetworkBuilder.builder()
+                .clusterNetwork(Defaults.of(ClusterNetwork.class).toBuilder()
                         .podSubnet("10.244.0.0/16")
                         .serviceSubnet("10.96.0.0/12")
                         .serviceDomainName("cluster.local")
@@ -83,7 +88,7 @@ public final class Example {
                 .addons(Addons.ofFolder(""))
                 .systemPackages(new SystemPackages(true))
                 .registryConfiguration(new RegistryConfiguration("", false))
-                .features(FeaturesBuilder.builder()
+                .features(Defaults.of(Features.class).toBuilder()
                         .metricsServer(new Features.MetricsServer(true))
                         .build())
                 .packageSources(new PackageSources(
@@ -93,7 +98,8 @@ public final class Example {
                                 "https://dl.k8s.io/release"),
                         new PackageSources.ContainerdPackages("https://download.docker.com/linux", ""),
                         new PackageSources.CniPlugins(
-                                "https://github.com/containernetworking/plugins/releases/download")))
+                                "https://github.com/containernetworking/plugins/releases/download"),
+                        null))
                 .build();
     }
 
@@ -108,7 +114,7 @@ public final class Example {
                 new ContainerdRegistry(
                         List.of(),
                         false,
-                        null,
+                        new ContainerdRegistry.TlsConfig(false),
                         new ContainerdRegistry.Auth("env:REG_USER", "env:REG_PASSWORD", "", "")));
         return m.toBuilder()
                 .containerRuntime(
@@ -134,6 +140,9 @@ public final class Example {
                 .maxPods(150)
                 .build();
         return HostConfigBuilder.builder()
+                .ipv6Addresses(List.of())
+                .annotations(Map.of())
+                .sudoPassword("")
                 .publicAddress(address)
                 .privateAddress(address)
                 .sshPort(22)
@@ -172,6 +181,9 @@ public final class Example {
                 .sysctl(Map.of("net.ipv4.ip_forward", "0"))
                 .build();
         return HostFactsBuilder.builder()
+                .components(ComponentFacts.NONE)
+                .record(RecordFacts.NONE)
+                .checks(List.of())
                 .host(host.displayName())
                 .os(os)
                 .machine(machine)
@@ -186,7 +198,7 @@ public final class Example {
     public static ClusterFacts facts(KubeOneCluster manifest, UnaryOperator<HostFacts> variation) {
         var facts = new ArrayList<HostFacts>();
         manifest.hosts().forEach(host -> facts.add(variation.apply(bare(host, DEBIAN))));
-        return new ClusterFacts(facts, ApiFacts.NONE);
+        return new ClusterFacts(facts, ApiFacts.NONE, FormerHosts.NONE);
     }
 
     public static ClusterView wanted(KubeOneCluster manifest, ClusterFacts facts) {

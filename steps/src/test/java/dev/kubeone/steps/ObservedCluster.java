@@ -8,6 +8,7 @@ import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.facts.SafetyFacts;
@@ -74,12 +75,12 @@ public final class ObservedCluster {
     private ClusterView view(RunOptions options) {
         return ClusterView.of(
                 new DesiredCluster(manifest, Example.COMPONENTS, FileBundle.EMPTY, options),
-                new ClusterFacts(List.copyOf(hosts.values()), api),
+                new ClusterFacts(List.copyOf(hosts.values()), api, FormerHosts.NONE),
                 OsCatalog.shipped());
     }
 
     public Plan plan(RunKind kind) {
-        return plan(kind, new RunKind.ApplyOptions(Set.of(DriftKind.values()), false));
+        return plan(kind, new RunKind.ApplyOptions(Set.of(DriftKind.values()), false, false));
     }
 
     /** Returns the IDs of the steps with a matching name, in order. */

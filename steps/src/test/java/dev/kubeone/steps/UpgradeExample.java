@@ -5,6 +5,7 @@ import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.ComponentFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.facts.HostFacts.Software;
@@ -223,8 +224,8 @@ public final class UpgradeExample {
                         manifest,
                         Example.COMPONENTS,
                         FileBundle.EMPTY.with(named),
-                        RunOptions.of(new RunKind.ResetOptions(removeBinaries, false))),
-                new ClusterFacts(hosts, apiReachable ? api : ApiFacts.NONE),
+                        RunOptions.of(new RunKind.ResetOptions(removeBinaries, false, false, false))),
+                new ClusterFacts(hosts, apiReachable ? api : ApiFacts.NONE, FormerHosts.NONE),
                 OsCatalog.shipped());
     }
 

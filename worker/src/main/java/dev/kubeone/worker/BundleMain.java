@@ -10,7 +10,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.secrets.WorkerSources;
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

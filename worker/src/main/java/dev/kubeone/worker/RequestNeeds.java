@@ -1,10 +1,9 @@
 package dev.kubeone.worker;
 
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.network.Cidr;
 import dev.kubeone.model.network.IpAddress;
@@ -31,9 +30,6 @@ import java.util.stream.Stream;
 /** Compares the names, hosts and secrets of a request with the limits of a signer. Whatever is not listed is refused. */
 record RequestNeeds(Reach reach, WorkerKey key) implements AllowedSigners.Need {
     private static final String OTHER_CLUSTER = "use a secret that was sealed for another cluster";
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-            .build();
 
     @Override
     public Optional<String> beyond(SignerLimits limits) {
@@ -113,9 +109,9 @@ record RequestNeeds(Reach reach, WorkerKey key) implements AllowedSigners.Need {
                 .map(sent -> new UserContent(sent, reach.files()).opened(value -> open(sent.name(), value)));
         var manifest = opened.map(UserContent::manifest).orElse(null);
         var files = opened.map(UserContent::files).orElse(reach.files());
-        var request = JSON.createObjectNode();
-        request.set("manifest", JSON.valueToTree(manifest == null ? reach.hosts() : manifest));
-        request.set("credentials", JSON.valueToTree(files.credentials()));
+        var request = Json.MAPPER.createObjectNode();
+        request.set("manifest", Json.MAPPER.valueToTree(manifest == null ? reach.hosts() : manifest));
+        request.set("credentials", Json.MAPPER.valueToTree(files.credentials()));
         return Stream.concat(
                         Stream.of(request.toString()),
                         files.named().fields().keySet().stream().flatMap(field -> files.named().text(field).stream()))

@@ -21,7 +21,7 @@ import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.plan.Guard;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.testing.Analysis;
@@ -61,7 +61,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void modelKnowsOnlyJackson() {
+    void modelKnowsOnlyJacksonAndWhatChecksItsValues() {
         holds(classes()
                 .that()
                 .resideInAPackage("dev.kubeone.model..")
@@ -70,6 +70,8 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         "dev.kubeone.model..",
                         "dev.kubeone.catalog..",
+                        "dev.kubeone.sealing.age",
+                        "inet.ipaddr..",
                         "java..",
                         "com.fasterxml.jackson..",
                         "org.jspecify.."));
@@ -117,6 +119,7 @@ class ArchitectureTest {
                         "dev.kubeone.helm..",
                         "dev.kubeone.activities..",
                         "dev.kubeone.workflows..",
+                        "dev.kubeone.transfer..",
                         "dev.kubeone.hosts.ssh.."));
     }
 
@@ -127,7 +130,11 @@ class ArchitectureTest {
                 .resideInAPackage("dev.kubeone.simulation..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("dev.kubeone.activities..", "dev.kubeone.workflows..", "io.temporal.."));
+                .resideInAnyPackage(
+                        "dev.kubeone.activities..",
+                        "dev.kubeone.workflows..",
+                        "dev.kubeone.transfer..",
+                        "io.temporal.."));
     }
 
     @Test
@@ -140,6 +147,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         "dev.kubeone.model..",
                         "dev.kubeone.workflows..",
+                        "dev.kubeone.transfer..",
                         "dev.kubeone.activities..",
                         "io.fabric8..",
                         "io.temporal.."));
@@ -169,7 +177,7 @@ class ArchitectureTest {
     void clientOfS3StoresIsSeenWhereFilesAreKeptOnly() {
         holds(noClasses()
                 .that()
-                .resideOutsideOfPackage("dev.kubeone.workflows.stores..")
+                .resideOutsideOfPackage("dev.kubeone.transfer.stores..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("software.amazon.."));
@@ -285,7 +293,7 @@ class ArchitectureTest {
                         && !type.getModifiers().contains(JavaModifier.ABSTRACT))
                 .forEach(type -> written.add(type.getSimpleName()));
         var listed = new TreeSet<String>();
-        Operations.known().map(Step::name).forEach(listed::add);
+        Steps.known().map(Step::name).forEach(listed::add);
         assertThat(listed).isEqualTo(written);
     }
 

@@ -8,15 +8,15 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.kubeone.catalog.components.ComponentCatalog;
-import dev.kubeone.catalog.components.Condition;
+import dev.kubeone.catalog.components.ComponentCondition;
 import dev.kubeone.manifests.fields.ClusterFields;
-import dev.kubeone.manifests.fields.UpstreamFields;
 import dev.kubeone.manifests.gaps.Gaps;
-import dev.kubeone.manifests.schema.Field;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.MapOf;
 import dev.kubeone.manifests.schema.Shape;
+import dev.kubeone.manifests.schema.ShapeField;
 import dev.kubeone.manifests.schema.Type;
+import dev.kubeone.manifests.schema.UpstreamFields;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.testing.Analysis;
 import java.lang.reflect.ParameterizedType;
@@ -69,7 +69,7 @@ class CarriedOutTest {
         // Each catalog component declares the field that enables it, and WantedComponents looks it up in the manifest.
         var wanted = ComponentCatalog.bundled().components().stream()
                 .flatMap(component -> component.conditions().stream())
-                .map(Condition::field)
+                .map(ComponentCondition::field)
                 .collect(Collectors.toSet());
         assertThat(wanted)
                 .as("components are wanted by fields, or blocks with fields, that are no gap")
@@ -91,7 +91,7 @@ class CarriedOutTest {
             if (components[i].getName().equals("explicit")) {
                 continue;
             }
-            Field<?> field = shape.fields().get(i);
+            ShapeField field = shape.fields().get(i);
             String here = (path.isEmpty() ? "" : path + ".") + field.name() + suffix(field.type());
             Shape<?> below = Shape.in(field.type());
             if (below == null || below.fields().isEmpty()) {

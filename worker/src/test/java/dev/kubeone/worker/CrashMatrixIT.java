@@ -9,10 +9,9 @@ import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
-import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.testing.NeedsLab;
 import dev.kubeone.testing.Tier;
@@ -64,9 +63,7 @@ class CrashMatrixIT {
     @Test
     void killedWheneverAStepOfADefaultInstallEnds(@TempDir Path folder) {
         try (var site = new Site(folder, 25)) {
-            var steps = Operations.of(RunKind.INSTALL).phases().steps().stream()
-                    .map(Step::name)
-                    .collect(Collectors.toCollection(TreeSet::new));
+            var steps = Steps.all().map(Step::name).collect(Collectors.toCollection(TreeSet::new));
             var run = start(site);
             var tail = site.tail(run);
             var hit = new TreeSet<String>();

@@ -9,7 +9,7 @@ import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.testing.Tier;
-import dev.kubeone.workflows.contract.InstallWorkflow;
+import dev.kubeone.workflows.contract.RunContracts.InstallWorkflow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -26,6 +26,7 @@ class OsFamilyNamesTest {
             "model",
             "manifests",
             "hosts",
+            "transfer",
             "workflows",
             "steps",
             "activities",
@@ -39,7 +40,7 @@ class OsFamilyNamesTest {
     @Test
     void codeNamesNoFamilyAndNoPackageManager() {
         // Example values in a manifest or in documentation do not affect behavior.
-        var name = Pattern.compile("(?<!like\\()(?<!: )\"(" + words(Stream.empty()) + ")\"");
+        var name = Pattern.compile("(?<!like = )(?<!: )\"(" + words(Stream.empty()) + ")\"");
         assertThat(MODULES)
                 .flatExtracting(module -> lines(
                         CHECKOUT.resolve(module + "/src/main/java"),

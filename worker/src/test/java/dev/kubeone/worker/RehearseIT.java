@@ -14,7 +14,7 @@ import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.testing.Tier;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RehearseWorkflow;
-import dev.kubeone.workflows.contract.UpgradeWorkflow;
+import dev.kubeone.workflows.contract.RunContracts.UpgradeWorkflow;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import java.io.IOException;

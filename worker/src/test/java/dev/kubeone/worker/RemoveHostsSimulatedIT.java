@@ -66,7 +66,7 @@ class RemoveHostsSimulatedIT {
     }
 
     private static RunStatus apply(Site site, KubeOneCluster manifest, boolean removeHosts) {
-        var options = RunOptions.of(new RunKind.ApplyOptions(EnumSet.allOf(DriftKind.class), removeHosts));
+        var options = RunOptions.of(new RunKind.ApplyOptions(EnumSet.allOf(DriftKind.class), removeHosts, false));
         return site.result(site.startApply(manifest, options), 120);
     }
 }

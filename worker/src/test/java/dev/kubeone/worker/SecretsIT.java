@@ -3,11 +3,11 @@ package dev.kubeone.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.reading.ManifestReader;
+import dev.kubeone.model.fields.Defaults;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProviderBuilder;
 import dev.kubeone.model.manifest.ContainerdRegistry;
 import dev.kubeone.model.manifest.Features;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.sealing.Sealer;
@@ -123,16 +123,19 @@ class SecretsIT {
         var secrets = Map.of("REGISTRY_PASSWORD", PASSWORD, "KEY_PASSPHRASE", PASSPHRASE, "REGISTRY_USER", "puller");
         try (var site = new Site(folder, 50, secrets)) {
             var auth = new ContainerdRegistry.Auth("env:REGISTRY_USER", "env:REGISTRY_PASSWORD", "", "");
-            var registry = new ContainerdRegistry(List.of(), false, null, auth);
+            var registry = new ContainerdRegistry(List.of(), false, new ContainerdRegistry.TlsConfig(false), auth);
             site.startWorker();
             var key = workerKey(site);
             var inline = new ContainerdRegistry(
                     List.of(),
                     false,
-                    null,
+                    new ContainerdRegistry.TlsConfig(false),
                     new ContainerdRegistry.Auth(sealed(key, "puller"), sealed(key, INLINE), "", ""));
             var token = new ContainerdRegistry(
-                    List.of(), false, null, new ContainerdRegistry.Auth("", "", "", sealed(key, INLINE_TOKEN)));
+                    List.of(),
+                    false,
+                    new ContainerdRegistry.TlsConfig(false),
+                    new ContainerdRegistry.Auth("", "", "", sealed(key, INLINE_TOKEN)));
             var manifest = ExampleCluster.named(
                             "demo",
                             Map.of(
@@ -201,6 +204,8 @@ class SecretsIT {
     /** The product also provides credentials to a user-managed cloud controller manager. */
     private static CloudProvider provider(String cloudConfig) {
         return CloudProviderBuilder.builder()
+                .csiConfig("")
+                .secretProviderClassName("")
                 .hetzner(new CloudProvider.Hetzner("", null))
                 .external(true)
                 .disableBundledCSIDrivers(true)
@@ -210,7 +215,9 @@ class SecretsIT {
 
     private static Features encrypted(String configuration) {
         var encryption = Features.EncryptionProviders.of(true, configuration);
-        return FeaturesBuilder.builder().encryptionProviders(encryption).build();
+        return Defaults.of(Features.class).toBuilder()
+                .encryptionProviders(encryption)
+                .build();
     }
 
     private static String workerKey(Site site) {

@@ -145,7 +145,7 @@ class SignerLimitsTest {
         assertThat(refusal(BackupRequest.of(BackupRequest.Action.DOWNLOAD, "dev-/../prod", "latest", List.of())))
                 .contains("act on dev-/");
         assertThat(refusal(new ImportRequest(manifest, false, "", ""))).contains("hosts that are not in the manifest");
-        assertThat(refusal(run(MANIFEST).with(RunOptions.of(new RunKind.ApplyOptions(Set.of(), true)))))
+        assertThat(refusal(run(MANIFEST).with(RunOptions.of(new RunKind.ApplyOptions(Set.of(), true, false)))))
                 .contains("hosts that are not in the manifest");
         assertThat(refusal("an input of a later release")).contains("this kind of request");
     }

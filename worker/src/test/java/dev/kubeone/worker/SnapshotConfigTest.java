@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.sealing.WorkerKey;
-import dev.kubeone.workflows.stores.S3Options;
+import dev.kubeone.transfer.stores.S3Options;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,21 +1,20 @@
 package dev.kubeone.workflows;
 
 import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.model.fields.Defaults;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.ApiEndpoint;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProviderBuilder;
-import dev.kubeone.model.manifest.ClusterNetworkBuilder;
+import dev.kubeone.model.manifest.ClusterNetwork;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.ContainerRuntime;
 import dev.kubeone.model.manifest.Containerd;
 import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.Features;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.HostConfigBuilder;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.KubeOneClusterBuilder;
 import dev.kubeone.model.manifest.KubeProxy;
 import dev.kubeone.model.manifest.KubeletConfig;
 import dev.kubeone.model.manifest.PackageSources;
@@ -30,7 +29,9 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.Lane;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.PlannedStepBuilder;
+import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.model.plan.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -42,19 +43,22 @@ public final class Example {
 
     /** Returns a cluster with control plane nodes cp-1… and workers w-1…. If cp-2 exists, it is the leader. */
     public static KubeOneCluster manifest(String name, int controlPlanes, int workers) {
-        return KubeOneClusterBuilder.builder()
+        return Defaults.of(KubeOneCluster.class).toBuilder()
                 .apiVersion("kubeone.k8c.io/v1beta2")
                 .kind("KubeOneCluster")
                 .name(name)
                 .controlPlane(ControlPlane.of(hosts("cp-", controlPlanes, 2)))
                 .staticWorkers(new StaticWorkers(hosts("w-", workers, 0)))
-                .apiEndpoint(new ApiEndpoint("api.example.com", 6443, List.of()))
+                .apiEndpoint(new ApiEndpoint("api.example.com", 6443, List.of(), "", null, null))
                 .cloudProvider(CloudProviderBuilder.builder()
+                        .cloudConfig("")
+                        .csiConfig("")
+                        .secretProviderClassName("")
                         .none(new CloudProvider.None())
                         .build())
                 .versions(new Versions("1.34.4"))
                 .containerRuntime(new ContainerRuntime(new Containerd(Map.of(), false, "")))
-                .clusterNetwork(ClusterNetworkBuilder.builder()
+                .clusterNetwork(Defaults.of(ClusterNetwork.class).toBuilder()
                         .podSubnet("10.244.0.0/16")
                         .serviceSubnet("10.96.0.0/12")
                         .serviceDomainName("cluster.local")
@@ -66,13 +70,14 @@ public final class Example {
                 .addons(Addons.ofFolder(""))
                 .systemPackages(new SystemPackages(true))
                 .registryConfiguration(new RegistryConfiguration("", false))
-                .features(FeaturesBuilder.builder()
+                .features(Defaults.of(Features.class).toBuilder()
                         .metricsServer(new Features.MetricsServer(true))
                         .build())
                 .packageSources(new PackageSources(
                         new PackageSources.Kubernetes(PackageSources.Method.auto, "https://pkgs.k8s.io", ""),
                         new PackageSources.ContainerdPackages("https://download.docker.com", "2.2"),
-                        new PackageSources.CniPlugins("https://github.com")))
+                        new PackageSources.CniPlugins("https://github.com"),
+                        null))
                 .build();
     }
 
@@ -84,6 +89,10 @@ public final class Example {
 
     private static HostConfig host(String name, boolean leader) {
         return HostConfigBuilder.builder()
+                .ipv6Addresses(List.of())
+                .taints(List.of())
+                .annotations(Map.of())
+                .sudoPassword("")
                 .publicAddress("192.0.2.1")
                 .privateAddress("")
                 .sshPort(22)
@@ -122,6 +131,10 @@ public final class Example {
 
     public static PlannedStep step(String host, String name, StepPolicy policy) {
         return PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor(name))
+                .subject(Subject.ofHost(host))
+                .differences(List.of())
                 .id(host + "/" + name)
                 .name(name)
                 .host(host)

@@ -251,6 +251,8 @@ public final class FakeWorld implements ObservationActivities {
                 .filter(stage -> batches || stage.part().kind() != Part.Kind.GATE)
                 .toList();
         return PlanBuilder.builder()
+                .action("")
+                .next(List.of())
                 .kind(request.kind())
                 .cluster(request.manifest().name())
                 .kubernetesVersion(request.manifest().versions().kubernetes())

@@ -7,7 +7,7 @@ import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.snapshots.BackupStore;
-import dev.kubeone.workflows.stores.FileStore;
+import dev.kubeone.transfer.stores.FileStore;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.kubeone.activities.backup;
 
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupAnswer;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
@@ -48,8 +47,7 @@ record SnapshotsOnHosts(String cluster, ClusterHosts hosts, List<HostConfig> con
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new OperatorException(
-                    new Failure(FailureKind.RUNTIME, "list the snapshots", cluster, "the worker is stopping", "retry"),
-                    e);
+                    FailureKind.RUNTIME, "list the snapshots", cluster, "the worker is stopping", "retry", e);
         } finally {
             threads.shutdownNow();
         }

@@ -3,7 +3,6 @@ package dev.kubeone.activities.backup;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupAnswer;
 import dev.kubeone.model.backup.BackupRequest;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
@@ -73,12 +72,11 @@ record Transfers(EncryptedBackups store, Mailbox mailbox) {
             return key.open(request.sealedFileKey(), BackupRequest.FILE_KEY);
         } catch (SealingException e) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.CREDENTIALS,
-                            "import the backup",
-                            request.cluster(),
-                            String.valueOf(e.getMessage()),
-                            "check that KUBEONE_WORKER_KEY is the public key of this worker"),
+                    FailureKind.CREDENTIALS,
+                    "import the backup",
+                    request.cluster(),
+                    String.valueOf(e.getMessage()),
+                    "check that KUBEONE_WORKER_KEY is the public key of this worker",
                     e);
         }
     }
@@ -97,12 +95,11 @@ record Transfers(EncryptedBackups store, Mailbox mailbox) {
 
     private static OperatorException interrupted(Exception cause) {
         return new OperatorException(
-                new Failure(
-                        FailureKind.RUNTIME,
-                        "transfer the snapshot",
-                        "",
-                        String.valueOf(cause.getMessage()),
-                        "run the command again"),
+                FailureKind.RUNTIME,
+                "transfer the snapshot",
+                "",
+                String.valueOf(cause.getMessage()),
+                "run the command again",
                 cause);
     }
 }

@@ -1,6 +1,7 @@
 package dev.kubeone.activities.bundle;
 
 import dev.kubeone.activities.charts.Charts;
+import dev.kubeone.catalog.os.BundleSystem;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.catalog.releases.KubernetesVersion;
 import dev.kubeone.helm.HelmChart;
@@ -8,7 +9,6 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.manifests.bundle.BundleContents;
 import dev.kubeone.manifests.bundle.BundleContents.Item;
 import dev.kubeone.manifests.bundle.BundleOrder;
-import dev.kubeone.manifests.bundle.BundleSystem;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HelmRelease;
@@ -21,7 +21,7 @@ import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.secrets.SealedValues;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.versions.UpgradePath;
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.kubeone.activities.bundle;
 
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

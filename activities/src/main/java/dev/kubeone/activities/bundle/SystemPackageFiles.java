@@ -1,18 +1,17 @@
 package dev.kubeone.activities.bundle;
 
+import dev.kubeone.catalog.os.BundleSystem;
 import dev.kubeone.manifests.bundle.Blob;
 import dev.kubeone.manifests.bundle.BlobDirectory;
 import dev.kubeone.manifests.bundle.BundleContents.Item;
 import dev.kubeone.manifests.bundle.BundleContents.Kind;
-import dev.kubeone.manifests.bundle.BundleSystem;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.PackageSources;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.steps.runtime.ContainerdVersion;
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.UnknownHostException;
@@ -107,12 +106,11 @@ record SystemPackageFiles(
             return items;
         } catch (IOException | UncheckedIOException e) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.MANIFEST,
-                            "add the packages of " + system.name(),
-                            directory.toString(),
-                            FileFault.why(e),
-                            "correct packageSources.bundle.packages"),
+                    FailureKind.MANIFEST,
+                    "add the packages of " + system.name(),
+                    directory.toString(),
+                    FileFault.why(e),
+                    "correct packageSources.bundle.packages",
                     e);
         }
     }
@@ -162,13 +160,11 @@ record SystemPackageFiles(
                 ? "unknown host " + cause.getMessage()
                 : Http.untrusted(cause).orElseGet(() -> FileFault.why(cause));
         return new OperatorException(
-                new Failure(
-                        FailureKind.RUNTIME,
-                        "download the packages for " + system.name(),
-                        repository,
-                        why,
-                        "check " + fields
-                                + " and this machine's network connection, then run the command again to resume"),
+                FailureKind.RUNTIME,
+                "download the packages for " + system.name(),
+                repository,
+                why,
+                "check " + fields + " and this machine's network connection, then run the command again to resume",
                 cause);
     }
 }

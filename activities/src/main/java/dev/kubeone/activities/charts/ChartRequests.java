@@ -4,7 +4,7 @@ import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.helm.ChartVersions;
 import dev.kubeone.helm.HelmFailedException;
 import dev.kubeone.hosts.Secret;
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

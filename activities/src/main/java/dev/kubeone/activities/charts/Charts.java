@@ -2,12 +2,11 @@ package dev.kubeone.activities.charts;
 
 import dev.kubeone.helm.HelmChart;
 import dev.kubeone.hosts.Secret;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.kubernetes.Releases.Release;
-import dev.kubeone.workflows.http.Http;
-import dev.kubeone.workflows.http.HttpSettingsException;
+import dev.kubeone.transfer.http.Http;
+import dev.kubeone.transfer.http.HttpSettingsException;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Base64;
@@ -97,12 +96,11 @@ public final class Charts {
     private static OperatorException failure(
             Release release, String url, FailureKind kind, Exception cause, String next) {
         return new OperatorException(
-                new Failure(
-                        kind,
-                        "download the chart of Helm release " + release.namespace() + "/" + release.name(),
-                        Http.withoutSecrets(url),
-                        String.valueOf(cause.getMessage()),
-                        next),
+                kind,
+                "download the chart of Helm release " + release.namespace() + "/" + release.name(),
+                Http.withoutSecrets(url),
+                String.valueOf(cause.getMessage()),
+                next,
                 cause);
     }
 }

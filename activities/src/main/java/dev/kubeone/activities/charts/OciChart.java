@@ -2,11 +2,11 @@ package dev.kubeone.activities.charts;
 
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.workflows.registry.OciManifest;
-import dev.kubeone.workflows.registry.OciRepository;
-import dev.kubeone.workflows.registry.OciRepository.Transport;
-import dev.kubeone.workflows.registry.RegistryException;
-import dev.kubeone.workflows.registry.RegistryLogin;
+import dev.kubeone.transfer.registry.OciManifest;
+import dev.kubeone.transfer.registry.OciRepository;
+import dev.kubeone.transfer.registry.OciRepository.Transport;
+import dev.kubeone.transfer.registry.RegistryException;
+import dev.kubeone.transfer.registry.RegistryLogin;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

@@ -16,7 +16,7 @@ import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,10 +1,10 @@
 package dev.kubeone.activities.notices;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.hosts.Secret;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.plan.Finding;
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -26,7 +26,6 @@ public final class Webhook implements Notices {
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final Duration LONGEST = Duration.ofSeconds(10);
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final Http http = Http.ofProcess();
     private final URI url;
@@ -56,7 +55,7 @@ public final class Webhook implements Notices {
     }
 
     private void post(Object notice) throws IOException {
-        var body = JSON.writeValueAsBytes(notice);
+        var body = Json.MAPPER.writeValueAsBytes(notice);
         var request = HttpRequest.newBuilder(url)
                 .header("Content-Type", "application/json")
                 .header(SIGNATURE, "sha256=" + HexFormat.of().formatHex(signed(body)))

@@ -1,7 +1,6 @@
 package dev.kubeone.activities.record;
 
 import dev.kubeone.activities.snapshots.ArchiveFiles;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunRequest;
@@ -9,8 +8,8 @@ import dev.kubeone.model.tracking.KnownCluster;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.sealing.age.AgeInput;
 import dev.kubeone.sealing.age.AgeOutput;
+import dev.kubeone.transfer.stores.FileStore;
 import dev.kubeone.workflows.connection.WorkflowJson;
-import dev.kubeone.workflows.stores.FileStore;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.common.converter.DataConverter;
 import java.io.IOException;
@@ -159,6 +158,6 @@ public final class ClusterStore {
 
     private static OperatorException unavailable(String what, String why, Exception cause) {
         return new OperatorException(
-                new Failure(FailureKind.RUNTIME, what, "", why, "check KUBEONE_SNAPSHOTS on the worker"), cause);
+                FailureKind.RUNTIME, what, "", why, "check KUBEONE_SNAPSHOTS on the worker", cause);
     }
 }

@@ -12,7 +12,7 @@ import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepClock;
@@ -36,9 +36,9 @@ public final class StepActivity implements DynamicActivity {
     private final StepTime time;
     private final HostOutages absences = new HostOutages();
     private final Set<String> startingNode =
-            Operations.steps().filter(Step::startsNode).map(Step::name).collect(Collectors.toSet());
+            Steps.all().filter(step -> step.does().startsNode()).map(Step::name).collect(Collectors.toSet());
     private final Set<String> needingNode =
-            Operations.steps().filter(Step::needsNode).map(Step::name).collect(Collectors.toSet());
+            Steps.all().filter(step -> step.does().needsNode()).map(Step::name).collect(Collectors.toSet());
 
     /** @param time the clock that steps use to wait */
     public StepActivity(StepServices services, RunLogs logs, StepTime time) {
@@ -99,14 +99,16 @@ public final class StepActivity implements DynamicActivity {
      * A script keeps running on its host after an interrupt, so it is only abandoned while it is not making changes.
      */
     private static boolean mayStop(String type, ActivityProgress progress) {
-        return !(Operations.step(type) instanceof ScriptStep script) || script.readOnly() || progress.scriptWaits();
+        return !(Steps.named(type) instanceof ScriptStep<?> script)
+                || script.does().readOnly()
+                || progress.scriptWaits();
     }
 
     private StepResult run(String type, StepContext context, StepDiagnosis diagnosis, RunLogs.Log log) {
         try {
             var started = System.nanoTime();
-            var result = timed(
-                    new ReconnectingStep(context, absences).run(Operations.step(type)), System.nanoTime() - started);
+            var result =
+                    timed(new ReconnectingStep(context, absences).run(Steps.named(type)), System.nanoTime() - started);
             log.line("done: " + result.message());
             return result;
         } catch (HostException e) {

@@ -3,7 +3,6 @@ package dev.kubeone.activities.secrets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kubeone.hosts.Secret;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.ClusterSecrets;
@@ -25,12 +24,11 @@ public record KeyedValues(WorkerKey key) implements SealedValues {
             return ClusterSecrets.bytes(key::open, reference);
         } catch (SealingException closed) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.CREDENTIALS,
-                            "decrypt a sealed secret in the manifest",
-                            "",
-                            closed.getMessage(),
-                            "if the worker's key has changed, cancel the run and start it again so that the client uses the new key"),
+                    FailureKind.CREDENTIALS,
+                    "decrypt a sealed secret in the manifest",
+                    "",
+                    closed.getMessage(),
+                    "if the worker's key has changed, cancel the run and start it again so that the client uses the new key",
                     closed);
         }
     }

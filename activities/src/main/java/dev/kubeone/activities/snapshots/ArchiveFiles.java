@@ -1,6 +1,6 @@
 package dev.kubeone.activities.snapshots;
 
-import dev.kubeone.workflows.stores.FileStore;
+import dev.kubeone.transfer.stores.FileStore;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.kubeone.activities.web;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ServiceUrl;
 import dev.kubeone.steps.step.WebProbe;
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

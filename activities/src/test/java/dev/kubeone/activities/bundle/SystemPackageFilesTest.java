@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.kubeone.catalog.os.BundleSystem;
 import dev.kubeone.manifests.bundle.Blob;
 import dev.kubeone.manifests.bundle.BlobDirectory;
 import dev.kubeone.manifests.bundle.BundleContents;
-import dev.kubeone.manifests.bundle.BundleSystem;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.manifest.PackageSources;
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import io.airlift.compress.zstd.ZstdOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -95,7 +95,8 @@ class SystemPackageFilesTest {
         var sources = new PackageSources(
                 new PackageSources.Kubernetes(PackageSources.Method.auto, url, ""),
                 new PackageSources.ContainerdPackages(url, "2.2"),
-                new PackageSources.CniPlugins(""));
+                new PackageSources.CniPlugins(""),
+                null);
         return new SystemPackageFiles(
                 Http.of(Map.of()),
                 sources,

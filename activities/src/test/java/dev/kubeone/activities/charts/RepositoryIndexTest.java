@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.kubeone.activities.fixtures.PrivateCa;
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

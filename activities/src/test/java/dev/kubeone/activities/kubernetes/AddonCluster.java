@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.activities.kubernetes.api.ApiConnection;
 import dev.kubeone.activities.kubernetes.api.ApiNames;
-import dev.kubeone.activities.kubernetes.api.Kubeconfigs;
+import dev.kubeone.activities.kubernetes.api.KubeconfigTexts;
 import dev.kubeone.activities.kubernetes.objects.ApplySet;
 import dev.kubeone.activities.kubernetes.objects.Fabric8Objects;
 import dev.kubeone.activities.kubernetes.objects.SetMembers;
@@ -16,6 +16,7 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.ApiRequest;
@@ -30,13 +31,13 @@ import dev.kubeone.steps.Example;
 import dev.kubeone.steps.addons.UserDataPruned;
 import dev.kubeone.steps.addons.objects.Components;
 import dev.kubeone.steps.helm.LostHelmValues;
-import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.index.FeatureIndex;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.observe.AddonDrift;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepContext;
@@ -153,14 +154,14 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
 
     Planned plan(Wanted wanted) {
         var manifest = wanted.manifest();
-        var request = new ApiRequest(manifest, List.of(), RunKind.APPLY, wanted.files());
+        var request = new ApiRequest(manifest, List.of(), RunKind.APPLY, wanted.files(), false, false, List.of());
         var api = connect(List.of());
         var facts = AddonDrift.observe(api, api.facts(), request, COMPONENTS, Secrets.WITHOUT_KEY);
         var view = ClusterView.of(
                 new DesiredCluster(manifest, COMPONENTS, wanted.files(), RunOptions.NONE),
-                new ClusterFacts(Example.facts(manifest, host -> host).hosts(), facts),
+                new ClusterFacts(Example.facts(manifest, host -> host).hosts(), facts, FormerHosts.NONE),
                 OsCatalog.shipped());
-        var features = Features.ALL.stream()
+        var features = FeatureIndex.ALL.stream()
                 .filter(each -> FEATURES.contains(each.name()))
                 .toList();
         return new Planned(
@@ -191,6 +192,8 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
         var messages = new ArrayList<String>();
         for (var step : plan.steps()) {
             var input = StepInputBuilder.builder()
+                    .workers(List.of())
+                    .leftOut(List.of())
                     .cluster(manifest.name())
                     .runId(run)
                     .step(step)
@@ -199,7 +202,7 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
                     .files(plan.wanted().files().named())
                     .source(ObjectSource.of(step, manifest, plan.wanted().files()))
                     .build();
-            messages.add(Operations.step(step.name())
+            messages.add(Steps.named(step.name())
                     .run(new StepContext(input, services, progress))
                     .message());
         }
@@ -284,7 +287,7 @@ final class AddonCluster implements AutoCloseable, ClusterApis {
 
     @Override
     public Secret kubeconfig(List<HostConfig> controlPlanes) {
-        return new Secret(Kubeconfigs.of(client.getConfiguration()));
+        return new Secret(KubeconfigTexts.of(client.getConfiguration()));
     }
 
     @Override

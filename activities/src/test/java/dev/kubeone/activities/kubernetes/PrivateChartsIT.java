@@ -17,7 +17,7 @@ import dev.kubeone.testing.DevServer;
 import dev.kubeone.testing.NeedsLab;
 import dev.kubeone.testing.SeparateJvm;
 import dev.kubeone.testing.TinyProxy;
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -8,6 +8,7 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.facts.ProviderResource;
 import dev.kubeone.model.facts.ProviderResource.Kind;
 import dev.kubeone.model.manifest.HostConfig;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.StepInputBuilder;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.steps.kubernetes.ClusterApi;
@@ -150,7 +151,12 @@ class ProviderResourcesIT {
                 throw new AssertionError("the steps need no kubeconfig");
             }
         };
-        var input = StepInputBuilder.builder().controlPlanes(List.of()).build();
+        var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
+                .controlPlanes(List.of())
+                .build();
         return new StepContext(input, new StepServices(null, apis, null, null, null, null), line -> {});
     }
 

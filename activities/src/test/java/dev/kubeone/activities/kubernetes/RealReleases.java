@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes;
 
 import dev.kubeone.activities.kubernetes.api.ApiConnection;
-import dev.kubeone.activities.kubernetes.api.Kubeconfigs;
+import dev.kubeone.activities.kubernetes.api.KubeconfigTexts;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.steps.kubernetes.ClusterApi;
@@ -40,7 +40,7 @@ public final class RealReleases {
         }
 
         public String kubeconfig() {
-            return Kubeconfigs.of(client.getConfiguration());
+            return KubeconfigTexts.of(client.getConfiguration());
         }
 
         /** The status of each revision in a namespace, oldest first. */

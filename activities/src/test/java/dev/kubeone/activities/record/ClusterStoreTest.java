@@ -7,7 +7,7 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.record.ClusterRecord;
 import dev.kubeone.model.tracking.KnownCluster;
 import dev.kubeone.sealing.WorkerKey;
-import dev.kubeone.workflows.stores.DirectoryStore;
+import dev.kubeone.transfer.stores.DirectoryStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

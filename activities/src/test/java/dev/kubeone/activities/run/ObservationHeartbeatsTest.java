@@ -20,8 +20,10 @@ import dev.kubeone.model.messages.PlanRequest;
 import dev.kubeone.model.messages.RunNotice;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Plan;
+import dev.kubeone.workflows.connection.WorkflowJson;
 import dev.kubeone.workflows.contract.ObservationActivities;
 import io.temporal.activity.ActivityInterface;
+import io.temporal.client.WorkflowClientOptions;
 import io.temporal.testing.TestActivityEnvironment;
 import io.temporal.testing.TestEnvironmentOptions;
 import io.temporal.worker.WorkerFactoryOptions;
@@ -35,6 +37,9 @@ class ObservationHeartbeatsTest {
 
     private final TestActivityEnvironment environment =
             TestActivityEnvironment.newInstance(TestEnvironmentOptions.newBuilder()
+                    .setWorkflowClientOptions(WorkflowClientOptions.newBuilder()
+                            .setDataConverter(WorkflowJson.dataConverter())
+                            .build())
                     .setWorkerFactoryOptions(WorkerFactoryOptions.newBuilder()
                             .setWorkerInterceptors(new ObservationHeartbeats())
                             .build())

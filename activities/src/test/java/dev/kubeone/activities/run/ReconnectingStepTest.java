@@ -13,6 +13,7 @@ import dev.kubeone.hosts.Job;
 import dev.kubeone.hosts.JobResult;
 import dev.kubeone.hosts.OutputListener;
 import dev.kubeone.hosts.Tunnel;
+import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.StepInputBuilder;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.steps.Example;
@@ -23,6 +24,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,9 @@ class ReconnectingStepTest {
 
     private StepResult attempt(Instant back) {
         var input = StepInputBuilder.builder()
+                .workers(List.of())
+                .files(NamedFiles.NONE)
+                .leftOut(List.of())
                 .cluster("demo")
                 .target(Example.worker("w-1", "192.0.2.1"))
                 .build();

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.kubeone.activities.backup.EncryptedBackups;
 import dev.kubeone.model.backup.Backup;
-import dev.kubeone.model.backup.BackupBuilder;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.WorkerKey;
@@ -269,9 +268,7 @@ abstract class BackupStoreContract {
     private BackupContents contents(String name, String sha256) {
 
         return new BackupContents(
-                BackupBuilder.builder()
-                        .cluster("demo")
-                        .name(name)
+                Backup.ofSnapshot("demo", name, "")
                         .kind(Backup.Kind.FULL)
                         .scheduled(true)
                         .takenAtMs(1000)

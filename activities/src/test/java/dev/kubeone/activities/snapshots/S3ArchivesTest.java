@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.workflows.stores.S3Options;
-import dev.kubeone.workflows.stores.S3Parts;
-import dev.kubeone.workflows.stores.S3Store;
+import dev.kubeone.transfer.stores.S3Options;
+import dev.kubeone.transfer.stores.S3Parts;
+import dev.kubeone.transfer.stores.S3Store;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -57,8 +57,8 @@ public record Component(
     }
 
     /** The individual conditions in {@link #wanted}. */
-    public List<Condition> conditions() {
-        return Condition.all(wanted);
+    public List<ComponentCondition> conditions() {
+        return ComponentCondition.all(wanted);
     }
 
     /**

@@ -17,7 +17,7 @@ public final class Browser {
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start();
             } catch (IOException cause) {
-                console.err().println("warning: could not open a browser: " + cause.getMessage());
+                console.warn("could not open a browser: " + cause.getMessage());
             }
         });
     }

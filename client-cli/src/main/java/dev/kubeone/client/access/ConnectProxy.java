@@ -56,7 +56,7 @@ public final class ConnectProxy implements HttpListener.Handler, AutoCloseable {
         for (var host : controlPlanes) {
             try {
                 var opened = SshMaster.open(host, console, acceptNewHostKeys);
-                failures.forEach(failure -> console.err().println("warning: " + failure.getMessage()));
+                failures.forEach(failure -> console.warn(failure.getMessage()));
                 console.err().println("Connected to " + opened.host());
                 master = opened;
                 return opened;
@@ -106,7 +106,7 @@ public final class ConnectProxy implements HttpListener.Handler, AutoCloseable {
     }
 
     private void refuse(Socket client, String why) throws IOException {
-        console.err().println("warning: " + why);
+        console.warn(why);
         HttpListener.respond(client, "503 Service Unavailable", why);
     }
 

@@ -1,6 +1,5 @@
 package dev.kubeone.client.access;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
@@ -42,12 +41,11 @@ public record ListenAddress(String option, String host, int port) {
                     : new ServerSocket(port, BACKLOG, InetAddress.getByName(host));
         } catch (IOException cause) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "listen on " + host + ":" + port,
-                            "",
-                            String.valueOf(cause.getMessage()),
-                            "choose another value for " + option),
+                    FailureKind.USAGE,
+                    "listen on " + host + ":" + port,
+                    "",
+                    String.valueOf(cause.getMessage()),
+                    "choose another value for " + option,
                     cause);
         }
     }

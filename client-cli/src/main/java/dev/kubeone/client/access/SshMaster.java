@@ -3,7 +3,6 @@ package dev.kubeone.client.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
@@ -95,12 +94,11 @@ final class SshMaster implements AutoCloseable {
             return builder.start();
         } catch (IOException cause) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "start ssh",
-                            "",
-                            String.valueOf(cause.getMessage()),
-                            "install the OpenSSH client"),
+                    FailureKind.USAGE,
+                    "start ssh",
+                    "",
+                    String.valueOf(cause.getMessage()),
+                    "install the OpenSSH client",
                     cause);
         }
     }

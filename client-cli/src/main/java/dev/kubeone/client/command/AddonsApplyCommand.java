@@ -1,8 +1,7 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.client.dialogue.RunDialogue;
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.InteractiveRun;
+import dev.kubeone.client.follow.Screen;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ListedAddon;
 import dev.kubeone.manifests.loading.ManifestFile;
@@ -46,8 +45,8 @@ final class AddonsApplyCommand extends StartRunCommand {
     }
 
     @Override
-    ManifestFile load(ManifestOption option, ConsoleContext console) {
-        var file = super.load(option, console);
+    ManifestFile load(ManifestOption option) {
+        var file = super.load(option);
         subjects = names.stream()
                 .flatMap(name -> subjects(file, name).stream())
                 .distinct()
@@ -83,8 +82,8 @@ final class AddonsApplyCommand extends StartRunCommand {
     }
 
     @Override
-    int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
-        var code = dialogue.run(sealed, server);
+    int carryOut(InteractiveRun run, Screen screen, ManifestFile sealed, Server server) {
+        var code = run.run(sealed, server);
         return code == FailureKind.DRIFT.exitCode() ? 0 : code;
     }
 }

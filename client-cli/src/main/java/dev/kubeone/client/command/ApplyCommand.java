@@ -1,6 +1,5 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
@@ -23,7 +22,7 @@ import picocli.CommandLine.Option;
 final class ApplyCommand extends ConvergeCommand {
 
     /** The options of {@code apply --remove-hosts}, for the commands that preview it. */
-    static final RunOptions REMOVING_HOSTS = RunOptions.of(new RunKind.ApplyOptions(FixOption.all(), true));
+    static final RunOptions REMOVING_HOSTS = RunOptions.of(new RunKind.ApplyOptions(FixOption.all(), true, false));
 
     @Mixin
     private FixOption fix;
@@ -89,9 +88,9 @@ final class ApplyCommand extends ConvergeCommand {
                     RotationGoal.DROP,
                     false,
                     false,
-                    root().console().clock().millis()));
+                    console().clock().millis()));
         }
-        var adoptKubeOne = root().dialect() == Dialect.KUBEONE;
+        var adoptKubeOne = isKubeOne();
         return adopt
                 ? RunOptions.NONE
                 : super.options()

@@ -1,7 +1,6 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.ApprovalQuestion;
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.ApprovalQuestion;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.run.TemporalRun;
 import dev.kubeone.client.run.Words;
@@ -15,11 +14,9 @@ import dev.kubeone.model.messages.ApproveRequest;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.run.RunStatus;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "approve",
@@ -29,11 +26,8 @@ import picocli.CommandLine.ParentCommand;
                     + "host or batch is waiting for separate approval, approves that part."
         },
         footer = {"", "Example:", "  kubeone-client approve prod --plan 1a2b3c4d5e6f"})
-final class ApproveCommand implements Callable<Integer> {
+final class ApproveCommand extends Subcommand {
     private static final int SHORTEST_HASH = 8;
-
-    @ParentCommand
-    private RootCommand root;
 
     @Mixin
     private ClusterArgument cluster;
@@ -43,10 +37,9 @@ final class ApproveCommand implements Callable<Integer> {
 
     @Option(
             names = "--plan",
-            defaultValue = "",
             paramLabel = "HASH",
             description = "Approve only the plan whose hash starts with this prefix (at least 8 characters).")
-    private String hash;
+    private String hash = "";
 
     @Option(
             names = {"-y", "--auto-approve"},
@@ -56,7 +49,7 @@ final class ApproveCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var name = cluster.name();
-        try (var server = root.connect(Purpose.LOOK)) {
+        try (var server = connect(Purpose.LOOK)) {
             return approve(name, server);
         }
     }
@@ -77,9 +70,8 @@ final class ApproveCommand implements Callable<Integer> {
                     "the run is still waiting for approval");
         }
         var answer = runs.decisions(reference)
-                .approve(new ApproveRequest(plan.hash(), root.console().who(), part));
-        screen().answer(answer, List.of(cluster + ": " + answer.message()));
-        return 0;
+                .approve(new ApproveRequest(plan.hash(), console().who(), part));
+        return output.answer(answer, List.of(cluster + ": " + answer.message()));
     }
 
     /** Confirms one part of an approved plan. The title of the part describes what will start. */
@@ -87,11 +79,11 @@ final class ApproveCommand implements Callable<Integer> {
         if (sure) {
             return;
         }
-        if (!root.console().inputIsTerminal()) {
+        if (!console().inputIsTerminal()) {
             throw failure(
                     FailureKind.USAGE, cluster, "cannot prompt because standard input is not a terminal", "add -y");
         }
-        if (!Question.confirmed(root.console(), "Start \"" + part + "\"? Only 'yes' is accepted: ", "yes")) {
+        if (!Question.confirmed(console(), "Start \"" + part + "\"? Only 'yes' is accepted: ", "yes")) {
             throw failure(
                     FailureKind.WAITING_FOR_DECISION,
                     cluster,
@@ -105,18 +97,23 @@ final class ApproveCommand implements Callable<Integer> {
             requireSame(plan);
             return true;
         }
-        screen().talk().println(String.join("\n", PlanText.lines(plan, screen().ink(), screen().all())));
+        output.screen()
+                .talk()
+                .println(String.join(
+                        "\n",
+                        PlanText.lines(
+                                plan, output.screen().ink(), output.screen().all())));
         if (sure) {
             return true;
         }
-        if (!root.console().inputIsTerminal()) {
+        if (!console().inputIsTerminal()) {
             throw failure(
                     FailureKind.USAGE,
                     plan.cluster(),
                     "cannot prompt because standard input is not a terminal",
                     "specify the plan with --plan " + Words.shortHash(plan.hash()) + ", or add -y");
         }
-        return ApprovalQuestion.approved(root.console(), plan.kind(), plan.cluster());
+        return ApprovalQuestion.approved(console(), plan.kind(), plan.cluster());
     }
 
     private void requireSame(Plan plan) {
@@ -147,9 +144,5 @@ final class ApproveCommand implements Callable<Integer> {
 
     private static OperatorException failure(FailureKind kind, String cluster, String why, String next) {
         return new OperatorException(kind, "approve", cluster, why, next);
-    }
-
-    private Screen screen() {
-        return output.screen(root);
     }
 }

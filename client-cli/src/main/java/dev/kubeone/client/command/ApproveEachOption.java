@@ -3,13 +3,10 @@ package dev.kubeone.client.command;
 import dev.kubeone.model.plan.ApproveEach;
 import java.util.List;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The {@code --approve-each} flag, which selects the parts of a run that require separate approval. */
-final class ApproveEachOption {
+final class ApproveEachOption extends CommandPart {
     @Option(
             names = "--approve-each",
             split = ",",
@@ -17,9 +14,6 @@ final class ApproveEachOption {
             description = "Wait for 'kubeone-client approve' before each control-plane host, each batch, or both. "
                     + "Values: control-plane, batch, none (default); separate with commas.")
     private List<String> approveEach = List.of();
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
 
     List<ApproveEach> each() {
         return approveEach.stream().flatMap(this::each).distinct().sorted().toList();
@@ -30,9 +24,7 @@ final class ApproveEachOption {
             case "control-plane" -> Stream.of(ApproveEach.CONTROL_PLANE);
             case "batch" -> Stream.of(ApproveEach.BATCH);
             case "none" -> Stream.empty();
-            default ->
-                throw new ParameterException(
-                        spec.commandLine(), "--approve-each must be control-plane, batch or none, not '" + word + "'");
+            default -> throw invalid("--approve-each must be control-plane, batch or none, not '" + word + "'");
         };
     }
 }

@@ -1,19 +1,31 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.BackupDialogue;
+import dev.kubeone.client.backup.BackupDownload;
+import dev.kubeone.client.backup.BackupImport;
+import dev.kubeone.client.backup.Backups;
+import dev.kubeone.client.run.BackupRequests;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.server.Server;
+import dev.kubeone.client.terminal.Question;
 import dev.kubeone.client.text.BackupText;
+import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.backup.BackupAnswer;
+import dev.kubeone.model.backup.BackupRequest;
+import dev.kubeone.model.backup.BackupRequest.Action;
+import dev.kubeone.model.failure.FailureKind;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.workflows.backup.BackupArchive;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "backup",
@@ -24,27 +36,9 @@ import picocli.CommandLine.Spec;
                     + "and the manifest with its files. The archive and your key rebuild the cluster on new hosts."
         },
         footer = {"", "Example:", "  kubeone-client backup create -m kubeone.yaml --verify"})
-final class BackupCommand implements Runnable {
+final class BackupCommand extends GroupCommand {
 
-    static final String CLUSTER = "Cluster name, instead of a manifest.";
     private static final String NAME = "Backup name, or latest.";
-
-    @ParentCommand
-    private RootCommand root;
-
-    @Spec
-    private CommandSpec spec;
-
-    RootCommand root() {
-        return root;
-    }
-
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(),
-                "missing subcommand: expected one of create, list, verify, download, inspect, import, delete, schedule");
-    }
 
     @Command(
             name = "create",
@@ -55,19 +49,24 @@ final class BackupCommand implements Runnable {
             },
             footer = {"", "Example:", "  kubeone-client backup create -m kubeone.yaml --verify"})
     int create(
-            @Parameters(arity = "0..1", defaultValue = "", paramLabel = "CLUSTER", description = CLUSTER)
-                    String cluster,
             @Option(names = "--verify", description = "Also restore the backup into a scratch etcd.") boolean verify,
-            @Mixin BackupTarget target,
+            @Mixin BackupTarget.OrArgument target,
             @Mixin HostKeysOption hostKeys,
             @Mixin BackupKeyOption key,
             @Mixin RecipientsOption recipients,
             @Mixin OutputOption output) {
         var given = recipients.checked();
-        return target.withManifest(root, cluster, hostKeys, (manifest, server) -> {
-            var dialogue = new BackupDialogue(output.screen(root), server);
-            dialogue.ensureRecipients(manifest, given, key.key(root.console()));
-            return dialogue.create(manifest, target.files(), verify);
+        return target.withManifest(hostKeys, (manifest, server) -> {
+            new Backups(server).ensureRecipients(manifest, given, key.key(), this::notice);
+            output.screen().say("Backing up " + manifest.name() + "…");
+            var created = new BackupRequests(server)
+                    .send(new BackupRequest(
+                            Action.CREATE, manifest.name(), "", manifest, List.of(), "", target.files()));
+            var backup = created.backup();
+            output.screen()
+                    .say("Created backup " + backup.name() + " (revision " + backup.revision() + ", "
+                            + BackupText.size(backup.bytes()) + "): " + created.detail());
+            return verify ? verified(manifest, backup, server, output) : answer(output, created, "location");
         });
     }
 
@@ -75,15 +74,28 @@ final class BackupCommand implements Runnable {
             name = "list",
             description = "List the backups of a cluster, and the snapshots on its control planes.",
             footer = {"", "Example:", "  kubeone-client backup list prod"})
-    int list(
-            @Parameters(arity = "0..1", defaultValue = "", paramLabel = "CLUSTER", description = CLUSTER)
-                    String cluster,
-            @Mixin BackupTarget target,
-            @Mixin OutputOption output) {
-        return target.withOptionalManifest(
-                root,
-                cluster,
-                (name, manifest, server) -> new BackupDialogue(output.screen(root), server).list(name, manifest));
+    int list(@Mixin BackupTarget.OrArgument target, @Mixin OutputOption output) {
+
+        return target.with(true, (cluster, manifest, server) -> {
+            var requests = new BackupRequests(server);
+            var found = requests.list(cluster);
+            var onHosts =
+                    requests.send(new BackupRequest(Action.LIST_ON_HOSTS, cluster, "", manifest, List.of(), "", null));
+            onHosts.detail().lines().forEach(this::warn);
+            found.backups().stream()
+                    .filter(Backup::onlyForWorker)
+                    .forEach(backup -> warn("only the worker's key can decrypt " + backup.name()));
+            return output.answer(
+                    new TreeMap<>(Map.of(
+                            "backups",
+                            found.backups(),
+                            "hostSnapshots",
+                            onHosts.backups(),
+                            "recipients",
+                            found.recipients())),
+                    BackupText.list(
+                            cluster, found, onHosts.backups(), console().clock().millis()));
+        });
     }
 
     @Command(
@@ -101,10 +113,9 @@ final class BackupCommand implements Runnable {
             @Mixin HostKeysOption hostKeys,
             @Mixin OutputOption output) {
         return target.withManifest(
-                root,
-                "",
                 hostKeys,
-                (manifest, server) -> new BackupDialogue(output.screen(root), server).verify(manifest, backup));
+                (manifest, server) ->
+                        verified(manifest, new Backups(server).find(manifest.name(), backup), server, output));
     }
 
     @Command(
@@ -126,10 +137,16 @@ final class BackupCommand implements Runnable {
                     String file,
             @Mixin BackupTarget target,
             @Mixin OutputOption output) {
-        return target.withName(
-                root,
-                "",
-                (name, server) -> new BackupDialogue(output.screen(root), server).download(name, backup, file));
+        return target.withName((cluster, server) -> {
+            var found = new Backups(server).archive(cluster, backup);
+            var named = file.isEmpty() ? cluster + "-" + found.name() + BackupArchive.EXTENSION : file;
+            var to = new BackupDownload.Target(console(), named);
+            new BackupDownload(new BackupRequests(server)).backup(found, to);
+            var hint = "To check it with your key: kubeone-client backup inspect " + named;
+            return to.standardOutput()
+                    ? 0
+                    : answer(output, BackupAnswer.of(found, named), "file", "Saved " + named + ". " + hint);
+        });
     }
 
     @Command(
@@ -147,14 +164,14 @@ final class BackupCommand implements Runnable {
                     boolean manifest,
             @Mixin BackupKeyOption key,
             @Mixin OutputOption output) {
-        var archive = key.archive(file, root.console());
+        var archive = key.archive(file);
         if (manifest) {
-            root.console().out().print(archive.manifest());
+            console().out().print(archive.manifest());
         } else {
             var backup = archive.check();
             var lines = new ArrayList<>(BackupText.details(backup));
             lines.add("The archive is intact.");
-            output.screen(root).answer(backup, lines);
+            output.screen().answer(backup, lines);
         }
         return 0;
     }
@@ -177,12 +194,17 @@ final class BackupCommand implements Runnable {
                     @Nullable
                     String site,
             @Mixin OutputOption output) {
-        var archive = key.archive(file, root.console());
+        var archive = key.archive(file);
         // Reports a wrong key before a local server is started.
         var cluster = archive.backup().cluster();
-        try (var server = root.connect(Purpose.WORK)) {
+        try (var server = connect(Purpose.WORK)) {
             var workers = server.at(site == null ? new Runs(server).siteOf(cluster) : site);
-            return new BackupDialogue(output.screen(root), workers).importFile(archive);
+            var imported = new BackupImport(workers, console()).run(archive);
+            return answer(
+                    output,
+                    imported,
+                    "location",
+                    "Imported backup " + imported.backup().name() + " of " + cluster + ": " + imported.detail());
         }
     }
 
@@ -198,9 +220,36 @@ final class BackupCommand implements Runnable {
                     boolean confirmed,
             @Mixin BackupTarget target,
             @Mixin OutputOption output) {
-        return target.withName(
-                root,
-                "",
-                (name, server) -> new BackupDialogue(output.screen(root), server).delete(name, backup, confirmed));
+        return target.withName((cluster, server) -> {
+            var name = new Backups(server).find(cluster, backup).name();
+            if (!confirmed && !console().inputIsTerminal()) {
+                throw new OperatorException(
+                        FailureKind.USAGE,
+                        "delete the backup",
+                        cluster,
+                        "standard input is not a terminal, so the deletion cannot be confirmed",
+                        "add --auto-approve");
+            }
+            if (!confirmed
+                    && !Question.confirmed(
+                            console(), "Delete backup " + name + " of " + cluster + "? Type yes: ", "yes")) {
+                output.screen().say("Nothing was deleted.");
+                return FailureKind.CANCELLED.exitCode();
+            }
+            var deleted = new BackupRequests(server).send(BackupRequest.of(Action.DELETE, cluster, name, List.of()));
+            return answer(output, deleted, "location", "Deleted backup " + name + " of " + cluster + ".");
+        });
+    }
+
+    private static int verified(KubeOneCluster manifest, Backup backup, Server server, OutputOption output) {
+        output.screen().say("Verifying " + backup.name() + "…");
+        var verified =
+                new BackupRequests(server).send(BackupRequest.of(Action.VERIFY, manifest, backup.name(), List.of()));
+        return answer(output, verified, "verification", "Verified " + backup.name() + ": " + verified.detail());
+    }
+
+    /** @param detail the field name of the answer's detail in JSON and YAML */
+    private static int answer(OutputOption output, BackupAnswer answer, String detail, String... lines) {
+        return output.answer(new TreeMap<>(Map.of("backup", answer.backup(), detail, answer.detail())), List.of(lines));
     }
 }

@@ -2,25 +2,23 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.client.backup.ArchiveFile;
 import dev.kubeone.client.backup.BackupKeyFile;
-import dev.kubeone.client.console.ConsoleContext;
 import picocli.CommandLine.Option;
 
 /** The flag that selects the operator's backup key. */
-final class BackupKeyOption {
+final class BackupKeyOption extends CommandPart {
 
     @Option(
             names = "--key",
-            defaultValue = "",
             paramLabel = "FILE",
             description = "Backup key, as written by age-keygen. Default: KUBEONE_BACKUP_KEY, or "
                     + "~/.config/kubeone/backup.key.")
-    private String file;
+    private String file = "";
 
-    BackupKeyFile key(ConsoleContext console) {
-        return BackupKeyFile.of(console, file);
+    BackupKeyFile key() {
+        return BackupKeyFile.of(console(), file);
     }
 
-    ArchiveFile archive(String archive, ConsoleContext console) {
-        return new ArchiveFile(console.directory().resolve(archive), key(console));
+    ArchiveFile archive(String archive) {
+        return new ArchiveFile(console().directory().resolve(archive), key());
     }
 }

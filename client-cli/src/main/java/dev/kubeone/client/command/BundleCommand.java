@@ -52,12 +52,11 @@ final class BundleCommand extends GroupCommand {
                                     "Kubernetes version that the cluster runs. Adds it, and every release on the way to the manifest's.")
                     String from,
             @Option(names = "--no-temporal", description = "Leave out the Temporal server.") boolean noTemporal) {
-        var console = root().console();
         if (!root().debug()) {
             Logging.quiet();
         }
-        var file = HostlessManifest.read(manifest, console)
-                .withCredentials(manifest.credentials(console), console.caller());
+        var file = manifest.readWithoutHosts()
+                .withCredentials(manifest.credentials(), console().caller());
         var wanted = file.manifest().packageSources().bundle();
         if (wanted == null
                 || wanted.systems().isEmpty()
@@ -69,14 +68,15 @@ final class BundleCommand extends GroupCommand {
                     "packageSources.bundle names no system or no architecture",
                     "add, for example: packageSources: {bundle: {file: demo.bundle, systems: [debian-bookworm]}}");
         }
-        var path = console.directory().resolve(output.isEmpty() ? wanted.file() : output);
-        var digest = new BundleCreation(console, file, wanted).create(path, from, !noTemporal);
-        console.out()
+        var path = console().directory().resolve(output.isEmpty() ? wanted.file() : output);
+        var digest = new BundleCreation(console(), file, wanted).create(path, from, !noTemporal);
+        console()
+                .out()
                 .println("Created " + path + " (" + Blob.megabytes(path.toFile().length()) + ")."
                         + (digest.equals(wanted.digest())
                                 ? " The manifest already pins it."
                                 : " Set packageSources.bundle.digest in the manifest:"));
-        console.out().println("  digest: " + digest);
+        console().out().println("  digest: " + digest);
         return 0;
     }
 
@@ -97,7 +97,7 @@ final class BundleCommand extends GroupCommand {
     int list(
             @Parameters(paramLabel = "FILE", description = "Path to the bundle.") String file,
             @Mixin OutputOption output) {
-        var bundle = BundleFile.open(root().console().directory().resolve(file)).verified();
+        var bundle = BundleFile.open(console().directory().resolve(file)).verified();
         var contents = bundle.contents();
         var entries = Stream.concat(
                         contents.images().stream()
@@ -125,15 +125,9 @@ final class BundleCommand extends GroupCommand {
                         + String.join(", ", contents.architectures()),
                 ""));
         lines.addAll(table.lines());
-        output.screen(root())
-                .answer(
-                        new Listing(
-                                bundle.digest(),
-                                contents.versions(),
-                                contents.systems(),
-                                contents.architectures(),
-                                entries),
-                        lines);
-        return 0;
+        return output.answer(
+                new Listing(
+                        bundle.digest(), contents.versions(), contents.systems(), contents.architectures(), entries),
+                lines);
     }
 }

@@ -1,6 +1,5 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Command;
@@ -21,7 +20,7 @@ final class CertificatesRenewCommand extends OneOffCommand {
     /** KubeOne does not prompt. */
     @Override
     boolean approved() {
-        return super.approved() || root().dialect() == Dialect.KUBEONE;
+        return super.approved() || isKubeOne();
     }
 
     @Override

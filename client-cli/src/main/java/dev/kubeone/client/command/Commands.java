@@ -1,121 +1,89 @@
 package dev.kubeone.client.command;
 
-import java.util.Arrays;
+import java.lang.reflect.AnnotatedElement;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
 
-/** Registry of top-level commands, in help order. Commands are created lazily to keep startup fast. */
+/** The top-level commands, in help order. Each is a class or a static method, whose flags are read only if it is needed. */
 final class Commands {
-    private static final Map<String, Supplier<Object>> ALL = new LinkedHashMap<>();
-
-    /** Help headings, keyed by the position of their first command in {@link #ALL}. */
-    private static final NavigableMap<Integer, String> HEADINGS = new TreeMap<>();
+    private static final Map<String, AnnotatedElement> ALL = new LinkedHashMap<>();
+    private static final Map<String, List<String>> GROUPS = new LinkedHashMap<>();
 
     static {
-        heading("Getting started");
-        ALL.put("init", InitCommand::new);
-        ALL.put("validate", ValidateCommand::new);
-        ALL.put("apply", ApplyCommand::new);
-        ALL.put("kubeconfig", KubeconfigCommand::new);
-
-        heading("Cluster lifecycle");
-        ALL.put("plan", PlanCommand::new);
-        ALL.put("rehearse", RehearseCommand::new);
-        ALL.put("start-install", StartInstallCommand::new);
-        ALL.put("start-upgrade", StartUpgradeCommand::new);
-        ALL.put("start-reset", StartResetCommand::new);
-        ALL.put("fleet", FleetCommand::new);
-        ALL.put("single-node", SingleNodeCommand::new);
-
-        heading("Cluster maintenance");
-        ALL.put("drift", DriftCommand::new);
-        ALL.put("reconcile", ReconcileCommand::new);
-        ALL.put("patch", PatchCommand::new);
-        ALL.put("reboot", RebootCommand::new);
-        ALL.put("schedule", ScheduleCommand::new);
-        ALL.put("etcd", EtcdCommand::new);
-        ALL.put("backup", BackupCommand::new);
-        ALL.put("restore", RestoreCommand::new);
-        ALL.put("certificates", CertificatesCommand::new);
-        ALL.put("rotate", RotateCommand::new);
-        ALL.put("machines", MachinesCommand::new);
-        ALL.put("machinedeployments", MachineDeploymentsCommand::new);
-        ALL.put("proxy", ProxyCommand::new);
-
-        heading("Inspecting runs");
-        ALL.put("list", ListCommand::new);
-        ALL.put("status", StatusCommand::new);
-        ALL.put("watch", WatchCommand::new);
-        ALL.put("history", HistoryCommand::new);
-        ALL.put("ui", UiCommand::new);
-        ALL.put("support-bundle", SupportBundleCommand::new);
-
-        heading("Controlling runs");
-        ALL.put("approve", ApproveCommand::new);
-        ALL.put("pause", PauseCommand::new);
-        ALL.put("resume", ResumeCommand::new);
-        ALL.put("retry", RetryCommand::new);
-        ALL.put("skip", SkipCommand::new);
-        ALL.put("force", ForceCommand::new);
-        ALL.put("set", SetCommand::new);
-        ALL.put("cancel", CancelCommand::new);
-
-        heading("Manifests and images");
-        ALL.put("config", ConfigCommand::new);
-        ALL.put("addons", AddonsCommand::new);
-        ALL.put("bundle", BundleCommand::new);
-        ALL.put("mirror-images", MirrorImagesCommand::new);
-
-        heading("Access control");
-        ALL.put("key", KeyCommand::new);
-        ALL.put("sign", SignCommand::new);
-
-        heading("Other commands");
-        ALL.put("local", LocalCommand::new);
-        ALL.put("completion", CompletionCommand::new);
-        ALL.put("version", VersionCommand::new);
+        group("Getting started", InitCommand.class, ValidateCommand.class, ApplyCommand.class, KubeconfigCommand.class);
+        group(
+                "Cluster lifecycle",
+                PlanCommand.class,
+                RehearseCommand.class,
+                StartInstallCommand.class,
+                StartUpgradeCommand.class,
+                StartResetCommand.class,
+                FleetCommand.class,
+                SingleNodeCommand.class);
+        group(
+                "Cluster maintenance",
+                DriftCommand.class,
+                ReconcileCommand.class,
+                PatchCommand.class,
+                RebootCommand.class,
+                ScheduleCommand.class,
+                EtcdCommand.class,
+                BackupCommand.class,
+                RestoreCommand.class,
+                CertificatesCommand.class,
+                RotateCommand.class,
+                MachinesCommand.class,
+                MachineDeploymentsCommand.class,
+                ProxyCommand.class);
+        group(
+                "Inspecting runs",
+                ListCommand.class,
+                StatusCommand.class,
+                WatchCommand.class,
+                HistoryCommand.class,
+                UiCommand.class,
+                SupportBundleCommand.class);
+        group(
+                "Controlling runs",
+                ApproveCommand.class,
+                RunDecisions.named("pause"),
+                RunDecisions.named("resume"),
+                RunDecisions.named("retry"),
+                RunDecisions.named("skip"),
+                RunDecisions.named("force"),
+                SetCommand.class,
+                RunDecisions.named("cancel"));
+        group(
+                "Manifests and images",
+                ConfigCommand.class,
+                AddonsCommand.class,
+                BundleCommand.class,
+                MirrorImagesCommand.class);
+        group("Access control", KeyCommand.class, SignCommand.class);
+        group("Other commands", LocalCommand.class, CompletionCommand.class, VersionCommand.class);
     }
 
     private Commands() {}
 
-    /** Starts a help group, which contains every command registered before the next heading. */
-    private static void heading(String title) {
-        HEADINGS.put(ALL.size(), title);
+    private static void group(String heading, AnnotatedElement... commands) {
+        Stream.of(commands).forEach(command -> ALL.put(name(command), command));
+        GROUPS.put(heading, Stream.of(commands).map(Commands::name).toList());
     }
 
-    /** Returns the command names under each help heading, without creating any command. */
+    private static String name(AnnotatedElement command) {
+        return command.getAnnotation(Command.class).name();
+    }
+
+    /** Returns the command names under each help heading. */
     static Map<String, List<String>> groups() {
-        var names = List.copyOf(ALL.keySet());
-        var groups = new LinkedHashMap<String, List<String>>();
-        HEADINGS.forEach((first, title) -> groups.put(
-                title, names.subList(first, Objects.requireNonNullElse(HEADINGS.higherKey(first), names.size()))));
-        return groups;
+        return Collections.unmodifiableMap(GROUPS);
     }
 
-    static Optional<Supplier<Object>> named(String name) {
-        return Optional.ofNullable(ALL.get(name));
-    }
-
-    static List<Object> all() {
-        return ALL.values().stream().map(Supplier::get).toList();
-    }
-
-    /**
-     * Creates the commands named in the arguments, or all commands if there are none or {@code completion} is named.
-     */
-    static List<Object> in(String... words) {
-        var named = Arrays.stream(words).filter(ALL::containsKey).distinct().toList();
-        return named.isEmpty() || named.contains("completion")
-                ? all()
-                : named.stream()
-                        .map(name -> Objects.requireNonNull(ALL.get(name), "names were filtered to registered commands")
-                                .get())
-                        .toList();
+    static Map<String, AnnotatedElement> all() {
+        return Collections.unmodifiableMap(ALL);
     }
 }

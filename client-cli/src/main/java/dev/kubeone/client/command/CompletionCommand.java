@@ -1,12 +1,8 @@
 package dev.kubeone.client.command;
 
-import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "completion",
@@ -17,13 +13,7 @@ import picocli.CommandLine.Spec;
             "  source <(kubeone-client completion bash)",
             "  kubeone-client completion fish > ~/.config/fish/completions/kubeone-client.fish"
         })
-final class CompletionCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
-    @Spec
-    private CommandSpec spec;
-
+final class CompletionCommand extends Subcommand {
     @Parameters(index = "0", paramLabel = "SHELL", description = "Shell: ${COMPLETION-CANDIDATES}.")
     private Shell shell;
 
@@ -35,12 +25,12 @@ final class CompletionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        root.console().out().println(script());
+        console().out().println(script());
         return 0;
     }
 
     private String script() {
-        var program = spec.root().commandLine();
+        var program = command().getParent();
         var name = program.getCommandName();
         return switch (shell) {
             case bash -> AutoComplete.bash(name, program);

@@ -1,6 +1,6 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.ExitCodes;
+import dev.kubeone.client.follow.ExitCodes;
 import dev.kubeone.client.terminal.Colors;
 import dev.kubeone.client.terraform.TerraformSource;
 import dev.kubeone.manifests.comparing.Effect;
@@ -13,13 +13,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.Count;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "diff",
@@ -34,10 +32,7 @@ import picocli.CommandLine.ParentCommand;
             "Example:",
             "  git show HEAD:kubeone.yaml >old.yaml; kubeone-client config diff old.yaml kubeone.yaml"
         })
-final class ConfigDiffCommand implements Callable<Integer> {
-    @ParentCommand
-    private ConfigCommand config;
-
+final class ConfigDiffCommand extends Subcommand {
     @Mixin
     private OutputOption output;
 
@@ -49,30 +44,27 @@ final class ConfigDiffCommand implements Callable<Integer> {
 
     @Option(
             names = {"-t", "--tfjson", "--terraform"},
-            defaultValue = "",
             paramLabel = "SOURCE",
             description = "Terraform or OpenTofu output to merge into both manifests: a file or a working directory.")
-    private String terraform;
+    private String terraform = "";
 
     @Option(
             names = {"-c", "--credentials"},
-            defaultValue = "",
             paramLabel = "FILE",
             description = "Provider credentials file to use for both manifests.")
-    private String credentials;
+    private String credentials = "";
 
     @Override
     public Integer call() {
-        var root = config.root();
-        var directory = root.console().directory();
-        var outputs = TerraformSource.read(terraform, root.console());
+        var directory = console().directory();
+        var outputs = TerraformSource.read(terraform, console());
         var values = CredentialCheck.read(credentials, directory);
         Function<String, KubeOneCluster> load = file -> ManifestSource.of(file, directory)
                 .over(outputs)
                 .with(values)
                 .load()
                 .manifest();
-        var screen = output.screen(root);
+        var screen = output.screen();
         var differences = ManifestDifferences.between(load.apply(before), load.apply(after));
         var possible = differences.stream().noneMatch(difference -> difference.effect() == Effect.IMPOSSIBLE);
         screen.answer(new DifferencesDocument(possible, differences), lines(differences, screen.ink()));

@@ -1,7 +1,6 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
-import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.compat.KubeOneImages;
 import dev.kubeone.manifests.images.ClusterImage;
 import dev.kubeone.manifests.images.ClusterImage.Part;
@@ -9,30 +8,15 @@ import dev.kubeone.manifests.images.ClusterImages;
 import dev.kubeone.manifests.loading.ManifestImages;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "images",
         description = "Inspect the container images that a cluster uses.",
         footer = {"", "Example:", "  kubeone-client config images list -m kubeone.yaml --filter base"})
-final class ConfigImagesCommand implements Runnable {
-    @ParentCommand
-    private ConfigCommand config;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: expected list");
-    }
+final class ConfigImagesCommand extends GroupCommand {
 
     @Command(
             name = "list",
@@ -70,41 +54,35 @@ final class ConfigImagesCommand implements Runnable {
         var listed = images(manifest, version, all).stream()
                 .filter(image -> filter.takes(image.part()) && wanted.test(image.image()))
                 .toList();
-        output.screen(config.root())
-                .answer(listed, listed.stream().map(ClusterImage::image).toList());
-        return 0;
+        return output.answer(listed, listed.stream().map(ClusterImage::image).toList());
     }
 
     private List<ClusterImage> images(ManifestOption manifest, String version, boolean all) {
-        var root = config.root();
-        var list = Objects.requireNonNull(spec.subcommands().get("list"), "this command has the subcommand list");
-        var named = list.getParseResult().hasMatchedOption("-m")
-                || list.getParseResult().hasMatchedOption("-t");
+        var named = manifest.given();
         var standard = KubernetesReleases.bundled().defaultVersion();
         if (all) {
             ClusterImages.unknownTagsWarning(standard).ifPresent(this::warn);
             return ofAllVersions();
         }
         // Without a manifest, KubeOne lists the images of its default version.
-        var absent = root.dialect() == Dialect.KUBEONE
-                && !named
-                && !Files.exists(root.console().directory().resolve(manifest.file()));
+        var absent =
+                isKubeOne() && !named && !Files.exists(console().directory().resolve(manifest.file()));
         if (version.isEmpty() && !absent) {
-            var file = HostlessManifest.read(manifest, root.console());
+            var file = manifest.readWithoutHosts();
             var wanted = file.manifest().versions().kubernetes();
             file.warnings().forEach(this::warn);
             ClusterImages.unknownTagsWarning(wanted).ifPresent(this::warn);
             return classified(ManifestImages.of(file), wanted);
         }
         if (named) {
-            throw new ParameterException(list, "--kubernetes-version cannot be combined with --manifest or --tfjson");
+            throw invalid("--kubernetes-version cannot be combined with --manifest or --tfjson");
         }
         var wanted = version.isEmpty() ? standard : KubeOneImages.version(version);
         try {
             ClusterImages.unknownTagsWarning(wanted).ifPresent(this::warn);
             return classified(ClusterImages.ofVersion(wanted), wanted);
         } catch (IllegalArgumentException unknown) {
-            throw new ParameterException(list, "--kubernetes-version: " + unknown.getMessage(), unknown);
+            throw invalid("--kubernetes-version:  " + unknown.getMessage(), unknown);
         }
     }
 
@@ -117,14 +95,10 @@ final class ConfigImagesCommand implements Runnable {
 
     private List<ClusterImage> classified(List<ClusterImage> images, String version) {
         return images.stream()
-                .map(each -> config.root().dialect() == Dialect.KUBEONE && KubeOneImages.isBase(each.image(), version)
+                .map(each -> isKubeOne() && KubeOneImages.isBase(each.image(), version)
                         ? new ClusterImage(each.image(), ClusterImage.Part.base)
                         : each)
                 .toList();
-    }
-
-    private void warn(String warning) {
-        config.root().console().err().println("warning: " + warning);
     }
 
     /** Selects the images to list. */

@@ -9,18 +9,16 @@ import dev.kubeone.manifests.loading.CredentialCheck;
 import dev.kubeone.manifests.loading.ImportedManifest;
 import dev.kubeone.manifests.loading.ManifestRefusedException;
 import dev.kubeone.manifests.loading.ManifestSource;
-import dev.kubeone.manifests.reading.Problem;
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "import",
@@ -35,92 +33,66 @@ import picocli.CommandLine.ParentCommand;
             "  kubeone-client config import --host 192.0.2.11 --ssh-user ubuntu > kubeone.yaml",
             "  kubeone-client config import -m kubeone.yaml > completed.yaml"
         })
-final class ConfigImportCommand implements Callable<Integer> {
-    @ParentCommand
-    private ConfigCommand config;
-
+final class ConfigImportCommand extends Subcommand {
     @Mixin
     private HostKeysOption hostKeys;
 
     @Option(
             names = {"-m", "--manifest"},
-            defaultValue = "",
             paramLabel = "FILE",
             description = "Manifest to complete. It is not changed.")
-    private String file;
+    private String file = "";
 
     @Option(
             names = {"-t", "--tfjson", "--terraform"},
-            defaultValue = "",
             paramLabel = "SOURCE",
             description = "Terraform or OpenTofu output with the hosts of that manifest.")
-    private String terraform;
+    private String terraform = "";
 
     @Option(
             names = {"-c", "--credentials"},
-            defaultValue = "",
             paramLabel = "FILE",
             description = "Credentials file, if the manifest needs its entries.")
-    private String credentials;
+    private String credentials = "";
 
     @Option(
             names = "--host",
-            defaultValue = "",
             paramLabel = "ADDRESS",
             description = "SSH address of a control plane. Required unless the manifest has hosts.")
-    private String host;
+    private String host = "";
 
-    @Option(
-            names = "--ssh-user",
-            defaultValue = "",
-            paramLabel = "NAME",
-            description = "SSH user on all hosts. Default: root.")
-    private String user;
+    @Option(names = "--ssh-user", paramLabel = "NAME", description = "SSH user on all hosts. Default: root.")
+    private String user = "";
 
-    @Option(
-            names = "--ssh-key",
-            defaultValue = "",
-            paramLabel = "FILE",
-            description = "SSH private key. Default: the SSH agent.")
-    private String key;
+    @Option(names = "--ssh-key", paramLabel = "FILE", description = "SSH private key. Default: the SSH agent.")
+    private String key = "";
 
-    @Option(
-            names = "--ssh-port",
-            defaultValue = "",
-            paramLabel = "PORT",
-            description = "SSH port on all hosts. Default: 22.")
-    private String port;
+    @Option(names = "--ssh-port", paramLabel = "PORT", description = "SSH port on all hosts. Default: 22.")
+    private String port = "";
 
-    @Option(names = "--bastion", defaultValue = "", paramLabel = "ADDRESS", description = "Jump host for SSH.")
-    private String bastion;
+    @Option(names = "--bastion", paramLabel = "ADDRESS", description = "Jump host for SSH.")
+    private String bastion = "";
 
     @Option(
             names = "--bastion-user",
-            defaultValue = "",
             paramLabel = "NAME",
             description = "SSH user on the jump host. Default: that of the hosts.")
-    private String bastionUser;
+    private String bastionUser = "";
 
-    @Option(
-            names = "--bastion-port",
-            defaultValue = "",
-            paramLabel = "PORT",
-            description = "SSH port of the jump host. Default: 22.")
-    private String bastionPort;
+    @Option(names = "--bastion-port", paramLabel = "PORT", description = "SSH port of the jump host. Default: 22.")
+    private String bastionPort = "";
 
     @Option(
             names = "--bastion-key",
-            defaultValue = "",
             paramLabel = "FILE",
             description = "SSH private key for the jump host. Default: that of the hosts.")
-    private String bastionKey;
+    private String bastionKey = "";
 
     @Option(
             names = "--name",
-            defaultValue = "",
             paramLabel = "NAME",
             description = "Name of the cluster in a new manifest. Default: kubeadm's clusterName.")
-    private String name;
+    private String name = "";
 
     @Option(
             names = "--files",
@@ -132,11 +104,10 @@ final class ConfigImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var root = config.root();
-        var console = root.console();
-        var source = ManifestSource.of(file.isEmpty() ? "kubeone.yaml" : file, console.directory())
-                .over(TerraformSource.read(terraform, console))
-                .with(CredentialCheck.read(credentials, console.directory()));
+        var source = ManifestSource.of(
+                        file.isEmpty() ? "kubeone.yaml" : file, console().directory())
+                .over(TerraformSource.read(terraform, console()))
+                .with(CredentialCheck.read(credentials, console().directory()));
         var manifest = file.isEmpty() ? ImportedManifest.fresh(name) : ImportedManifest.of(source);
         var flags = Stream.of(
                         new Flag("--host", "publicAddress", host),
@@ -156,15 +127,15 @@ final class ConfigImportCommand implements Callable<Integer> {
             source.read(manifest.readable()).problems().forEach(problem -> refuseIfOfFlag(problem, flags));
         }
         var loaded = source.load(manifest.readable());
-        try (var server = root.connect(Purpose.WORK)) {
-            var sent = ClusterOption.forWorker(loaded, server, root);
-            hostKeys.confirm(sent, server, console);
-            new ImportRequests(console, server).complete(source, manifest, sent, files);
+        try (var server = connect(Purpose.WORK)) {
+            var sent = root().sealed(loaded, "", server).manifest();
+            hostKeys.confirm(sent, server);
+            new ImportRequests(console(), server).complete(source, manifest, sent, files);
         }
         var text = manifest.text();
-        console.out().print(text);
-        console.out().flush();
-        manifest.notes().forEach(note -> console.err().println("warning: " + note.replaceAll("\\p{Cc}", "?")));
+        console().out().print(text);
+        console().out().flush();
+        manifest.notes().forEach(note -> warn(note.replaceAll("\\p{Cc}", "?")));
         var reading = source.read(text.getBytes(UTF_8));
         if (!reading.good()) {
             throw new ManifestRefusedException("the imported manifest", reading.problems(), reading.warnings());
@@ -173,7 +144,7 @@ final class ConfigImportCommand implements Callable<Integer> {
     }
 
     /** The text that has the problem is not in any file. */
-    private void refuseIfOfFlag(Problem problem, List<Flag> flags) {
+    private void refuseIfOfFlag(ManifestProblem problem, List<Flag> flags) {
         flags.stream()
                 .filter(flag -> problem.path().equals("controlPlane.hosts[0]." + flag.field()))
                 .map(Flag::name)

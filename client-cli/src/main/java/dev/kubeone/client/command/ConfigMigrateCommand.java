@@ -5,17 +5,12 @@ import dev.kubeone.manifests.migration.ManifestVersion;
 import dev.kubeone.manifests.migration.Migrated;
 import dev.kubeone.manifests.migration.Migration;
 import dev.kubeone.manifests.migration.MigrationRefusedException;
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.manifests.reading.ManifestReader;
-import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.plan.Count;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "migrate",
@@ -26,13 +21,7 @@ import picocli.CommandLine.Spec;
                     + "manifest was produced, even if manual work remains, and with 15 otherwise."
         },
         footer = {"", "Example:", "  kubeone-client config migrate -m kubeone.yaml --in-place"})
-final class ConfigMigrateCommand implements Callable<Integer> {
-    @ParentCommand
-    private ConfigCommand config;
-
-    @Spec
-    private CommandSpec spec;
-
+final class ConfigMigrateCommand extends Subcommand {
     @Option(
             names = {"-m", "--manifest"},
             defaultValue = "kubeone.yaml",
@@ -54,40 +43,38 @@ final class ConfigMigrateCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var version = ManifestVersion.of(to)
-                .orElseThrow(() -> new ParameterException(
-                        spec.commandLine(), "--to must be one of " + String.join(", ", ManifestVersion.names())));
-        var console = config.root().console();
-        var text = ManifestText.read(file, console.directory());
+                .orElseThrow(() -> invalid("--to must be one of " + String.join(", ", ManifestVersion.names())));
+        var text = ManifestText.read(file, console().directory());
         try {
             var migrated = Migration.migrate(text, version);
             if (inPlace && !migrated.text().text().equals(text)) {
-                ManifestText.write(file, console.directory(), migrated.text().text());
+                ManifestText.write(file, console().directory(), migrated.text().text());
             } else if (!inPlace) {
-                console.out().print(migrated.text().text());
-                console.out().flush();
+                console().out().print(migrated.text().text());
+                console().out().flush();
             }
             report(migrated);
             leftToDo(migrated, inPlace ? migrated.text().text() : text);
             return 0;
         } catch (MigrationRefusedException refused) {
             refused.obstacles().stream()
-                    .map(o -> new Problem(file, o.line(), o.column(), o.path(), o.message(), o.hint()))
-                    .forEach(problem -> say("problem: " + problem.text()));
-            say("error: " + file + " cannot be migrated; nothing was written");
+                    .map(o -> new ManifestProblem(file, o.line(), o.column(), o.path(), o.message(), o.hint()))
+                    .forEach(problem -> notice("problem: " + problem.text()));
+            notice("error: " + file + " cannot be migrated; nothing was written");
             return FailureKind.MANIFEST.exitCode();
         }
     }
 
     private void report(Migrated migrated) {
         if (migrated.from() == migrated.to()) {
-            say(file + " is already " + migrated.to().title() + "; nothing was changed");
+            notice(file + " is already " + migrated.to().title() + "; nothing was changed");
             return;
         }
-        migrated.notes().forEach(note -> say(file + ":" + note.text()));
+        migrated.notes().forEach(note -> notice(file + ":" + note.text()));
         if (!migrated.kept()) {
-            say("warning: could not preserve the comments in " + file + " because of its formatting");
+            warn("could not preserve the comments in " + file + " because of its formatting");
         }
-        say(file + ": " + migrated.from().title() + " → " + migrated.to().title());
+        notice(file + ": " + migrated.from().title() + " → " + migrated.to().title());
     }
 
     private void leftToDo(Migrated migrated, String text) {
@@ -95,13 +82,9 @@ final class ConfigMigrateCommand implements Callable<Integer> {
             return;
         }
         var problems = ManifestReader.of(text).named(file).read().problems();
-        problems.forEach(problem -> say("problem: " + problem.text()));
+        problems.forEach(problem -> notice("problem: " + problem.text()));
         if (!problems.isEmpty()) {
-            say(Count.of(problems.size(), "problem") + " must be fixed before the manifest can be applied");
+            notice(Count.of(problems.size(), "problem") + " must be fixed before the manifest can be applied");
         }
-    }
-
-    private void say(String line) {
-        config.root().console().err().println(line);
     }
 }

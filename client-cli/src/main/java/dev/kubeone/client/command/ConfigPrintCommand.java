@@ -5,13 +5,8 @@ import dev.kubeone.client.scaffold.ExampleManifest;
 import dev.kubeone.manifests.reference.ManifestExample;
 import dev.kubeone.model.manifest.CloudProvider;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "print",
@@ -21,13 +16,7 @@ import picocli.CommandLine.Spec;
         },
         modelTransformer = ExampleFields.class,
         footer = {"", "Example:", "  kubeone-client config print > kubeone.yaml"})
-final class ConfigPrintCommand implements Callable<Integer> {
-    @ParentCommand
-    private ConfigCommand config;
-
-    @Spec
-    private CommandSpec spec;
-
+final class ConfigPrintCommand extends Subcommand {
     @Option(
             names = {"-f", "--full"},
             description = "Include all fields, with optional ones commented out.")
@@ -59,41 +48,32 @@ final class ConfigPrintCommand implements Callable<Integer> {
             description = "Set controlPlane.hosts, separated by spaces, such as publicAddress:192.0.2.11,sshPort:22.")
     private Optional<String> hosts;
 
-    @Option(names = "--enable-pod-security-policy", hidden = true)
-    private boolean podSecurityPolicy;
-
     @Override
     public Integer call() {
-        var console = config.root().console();
-        if (podSecurityPolicy) {
-            console.err()
-                    .println("warning: --enable-pod-security-policy has no effect: Kubernetes 1.25 removed the API");
-        }
-        var setsFields = spec.commandLine().getParseResult().matchedOptions().stream()
+
+        var setsFields = command().getParseResult().matchedOptions().stream()
                 .anyMatch(option -> !option.inherited() && !option.longestName().equals("--full"));
         if (!setsFields) {
-            console.out().print(full ? ManifestExample.full() : ManifestExample.least());
+            console().out().print(full ? ManifestExample.full() : ManifestExample.least());
         } else {
-            console.out().print(manifest().yaml());
-            console.out().print(full ? "\n" + ManifestExample.full().replaceAll("(?m)^(?=[^#\\n])", "#") : "");
+            console().out().print(manifest().yaml());
+            console().out().print(full ? "\n" + ManifestExample.full().replaceAll("(?m)^(?=[^#\\n])", "#") : "");
         }
         return 0;
     }
 
     private ExampleManifest manifest() {
         if (!CloudProvider.NAMES.contains(provider)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--provider must be one of " + String.join(", ", CloudProvider.NAMES));
+            throw invalid("--provider must be one of " + String.join(", ", CloudProvider.NAMES));
         }
         var manifest =
                 new ExampleManifest(name, version.orElseGet(KubernetesReleases.bundled()::defaultVersion), provider);
         try {
             manifest.set("controlPlane.hosts", hosts.map(ExampleManifest::hosts).orElse(null));
         } catch (IllegalArgumentException malformed) {
-            throw new ParameterException(
-                    spec.commandLine(), "--control-plane-hosts: " + malformed.getMessage(), malformed);
+            throw invalid("--control-plane-hosts: " + malformed.getMessage(), malformed);
         }
-        ExampleFields.apply(spec, manifest);
+        ExampleFields.apply(command().getCommandSpec(), manifest);
         return manifest;
     }
 }

@@ -1,7 +1,7 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.RunDialogue;
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.InteractiveRun;
+import dev.kubeone.client.follow.Screen;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.messages.RunOptions;
@@ -25,29 +25,29 @@ abstract class ConvergeCommand extends StartRunCommand {
 
     @Override
     RunOptions options() {
-        return losses.addTo(RunOptions.of(scope.scope(root().dialect())));
+        return losses.addTo(RunOptions.of(scope.scope()));
     }
 
     @Override
     void check() {
-        scope.check(root());
+        scope.check();
     }
 
     @Override
-    int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
+    int carryOut(InteractiveRun run, Screen screen, ManifestFile sealed, Server server) {
         if (kind().removesCluster()) {
-            return dialogue.run(sealed, server);
+            return run.run(sealed, server);
         }
-        var wanted = files.files(root(), sealed.manifest().name());
+        var wanted = files.files(sealed.manifest().name());
         if (scope.preparesOnly()) {
-            dialogue.expectNoCluster();
+            run.expectNoCluster();
         }
         if (detaches() || scope.preparesOnly()) {
             wanted.reportSkipped(screen, detaches() ? "--detach" : "--no-init");
-            return dialogue.run(sealed, server);
+            return run.run(sealed, server);
         }
         wanted.checkWritable();
-        var code = dialogue.run(sealed, server);
+        var code = run.run(sealed, server);
         wanted.writeAfter(code, screen, sealed.manifest(), server);
         return code;
     }

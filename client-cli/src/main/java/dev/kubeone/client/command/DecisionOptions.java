@@ -1,65 +1,74 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.DecisionDialogue;
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.Screen;
+import dev.kubeone.client.run.Decisions;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.messages.Answer;
+import dev.kubeone.model.messages.DecisionRequest;
+import dev.kubeone.model.messages.LimitRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** Options shared by the commands that control a run. */
-final class DecisionOptions {
+final class DecisionOptions extends CommandPart {
     @Mixin
     private ClusterArgument cluster;
 
     @Mixin
     private OutputOption output;
 
-    @Option(
-            names = "--reason",
-            defaultValue = "",
-            paramLabel = "TEXT",
-            description = "Reason to record in the run history.")
-    private String reason;
-
-    int terminate(RootCommand root, CommandSpec spec) {
-        if (reason.isBlank()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--now requires --reason, which is the only record of why the run was terminated");
-        }
-        var name = cluster.name();
-        try (var server = root.connect(Purpose.LOOK)) {
-            return terminate(output.screen(root), name, server);
-        }
-    }
-
-    int send(RootCommand root, String verb, String step) {
-        var name = cluster.name();
-        try (var server = root.connect(Purpose.LOOK)) {
-            return new DecisionDialogue(output.screen(root)).run(verb, name, step, reason, server);
-        }
-    }
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the run history.")
+    private String reason = "";
 
     /** Terminates the run without involving a worker, and lists the steps that may still be running on hosts. */
+    int terminate() {
+        if (reason.isBlank()) {
+            throw invalid("--now requires --reason, which is the only record of why the run was terminated");
+        }
+        var name = cluster.name();
+        try (var server = connect(Purpose.LOOK)) {
+            return terminate(output.screen(), name, server);
+        }
+    }
+
+    /** @param step "" to let the run select it */
+    int send(String verb, String step) {
+        return decide(
+                run -> run.decide(verb, new DecisionRequest(step, console().who(), reason)));
+    }
+
+    int setMaxUnavailable(String limit) {
+        return decide(
+                run -> run.setMaxUnavailable(new LimitRequest(limit, console().who(), reason)));
+    }
+
+    private int decide(Function<Decisions, Answer> decision) {
+        var name = cluster.name();
+        try (var server = connect(Purpose.LOOK)) {
+            var runs = new Runs(server);
+            var answer = decision.apply(runs.decisions(runs.find(name, "")));
+            return output.answer(answer, List.of(name + ": " + answer.message()));
+        }
+    }
+
     private int terminate(Screen screen, String cluster, Server server) {
         var runs = new Runs(server);
         var description = runs.latest(cluster).describe();
         if (!description.state().open()) {
-            throw new OperatorException(new Failure(
+            throw new OperatorException(
                     FailureKind.REFUSED_BY_GUARD,
                     "terminate the run",
                     cluster,
                     "run " + description.runId() + " has already finished (" + description.stateText() + ")",
-                    ""));
+                    "");
         }
         var run = runs.run(description.reference());
         var running = run.runningSteps();

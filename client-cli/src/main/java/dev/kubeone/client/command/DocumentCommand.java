@@ -1,7 +1,6 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.compat.CommandDocuments;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
@@ -9,25 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "document",
         description = "Write the help of each command to a file.",
         footer = {"", "Example:", "  kubeone-client document man -o man1"})
-final class DocumentCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
-    @Spec
-    private CommandSpec spec;
-
+final class DocumentCommand extends Subcommand {
     @Parameters(paramLabel = "FORMAT", description = "Document format: ${COMPLETION-CANDIDATES}.")
     private CommandDocuments.Format format;
 
@@ -40,11 +29,11 @@ final class DocumentCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var target = root.console().directory().resolve(directory);
+        var target = console().directory().resolve(directory);
         Map<String, String> files;
         try {
             Files.createDirectories(target);
-            files = CommandDocuments.of(spec.root().commandLine(), format);
+            files = CommandDocuments.of(command().getParent(), format);
             for (var file : files.entrySet()) {
                 // The default directory is shared, so another user may have placed a link there.
                 Files.writeString(
@@ -56,15 +45,14 @@ final class DocumentCommand implements Callable<Integer> {
             }
         } catch (IOException cause) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "write the documents",
-                            directory,
-                            cause.toString(),
-                            "specify a writable directory with -o"),
+                    FailureKind.USAGE,
+                    "write the documents",
+                    directory,
+                    cause.toString(),
+                    "specify a writable directory with -o",
                     cause);
         }
-        root.console().err().println("Wrote " + files.size() + " files to " + target);
+        notice("Wrote " + files.size() + " files to " + target);
         return 0;
     }
 }

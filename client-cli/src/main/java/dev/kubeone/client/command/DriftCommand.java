@@ -1,6 +1,6 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.PlanDialogue;
+import dev.kubeone.client.follow.PlanPreview;
 import dev.kubeone.client.run.Kubeconfigs;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
@@ -9,11 +9,9 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.workflows.contract.StartCommand;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "drift",
@@ -24,12 +22,9 @@ import picocli.CommandLine.ParentCommand;
                     + "cluster. Exits with 25 if there is drift, or 21 if a blocker must be resolved first."
         },
         footer = {"", "Example:", "  kubeone-client drift prod -o json"})
-final class DriftCommand implements Callable<Integer> {
+final class DriftCommand extends Subcommand {
     /** For the hints about a cluster whose latest run does not name its manifest. */
     private static final StartCommand ANY_MANIFEST = new StartCommand(false, List.of("drift"), List.of("-m", "FILE"));
-
-    @ParentCommand
-    private RootCommand root;
 
     @Mixin
     private HostKeysOption hostKeys;
@@ -37,10 +32,9 @@ final class DriftCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             arity = "0..1",
-            defaultValue = "",
             paramLabel = "CLUSTER",
             description = "Cluster to compare with the last manifest that ran. If omitted, -m is used.")
-    private String cluster;
+    private String cluster = "";
 
     @Mixin
     private ManifestOption manifest;
@@ -51,10 +45,10 @@ final class DriftCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var name = cluster.isEmpty() ? "" : ClusterName.checked(cluster);
-        var file = name.isEmpty() ? manifest.load(root.console()) : null;
-        try (var server = root.connect(Purpose.WORK)) {
-            var who = root.console().who();
-            var screen = output.screen(root);
+        var file = name.isEmpty() ? manifest.load() : null;
+        try (var server = connect(Purpose.WORK)) {
+            var who = console().who();
+            var screen = output.screen();
             RunRequest request;
             if (file == null) {
                 var latest = new Kubeconfigs(server).requestOf(name);
@@ -62,14 +56,14 @@ final class DriftCommand implements Callable<Integer> {
                         .commandOf(name)
                         .filter(started -> !started.manifest().isEmpty())
                         .orElse(ANY_MANIFEST));
-                var stored = root.withSudoPassword(latest.manifest(), server);
+                var stored = root().withSudoPassword(latest.manifest(), server);
                 request = new RunRequest(stored, latest.files(), false, true, who, RunOptions.NONE);
             } else {
-                var sealed = manifest.sealed(file, server, root);
+                var sealed = manifest.sealed(file, server);
                 request = new RunRequest(sealed.manifest(), sealed.files(), false, true, who, RunOptions.NONE);
             }
-            hostKeys.confirm(request.manifest(), server, root.console());
-            return new PlanDialogue(RunKind.RECONCILE, screen).run(request, server);
+            hostKeys.confirm(request.manifest(), server);
+            return new PlanPreview(RunKind.RECONCILE, screen).run(request, server);
         }
     }
 }

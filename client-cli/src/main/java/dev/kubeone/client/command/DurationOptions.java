@@ -2,29 +2,32 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.fields.DurationText;
 import java.time.Duration;
-import java.util.regex.Pattern;
 
 /** Parses duration flags such as {@code 30s} or {@code 2h}. */
 final class DurationOptions {
-    private static final Pattern LENGTH = Pattern.compile("(\\d{1,6})(s|m|h|d)");
+
     private static final Duration SHORTEST_ROUND = Duration.ofSeconds(30);
 
     private DurationOptions() {}
 
     /** @throws OperatorException of kind USAGE if the text is not a valid duration */
     static Duration read(String option, String text) {
-        var matcher = LENGTH.matcher(text);
-        if (!matcher.matches()) {
-            throw wrong(option, text, "is not a valid duration");
-        }
-        long number = Long.parseLong(matcher.group(1));
-        return switch (matcher.group(2)) {
-            case "s" -> Duration.ofSeconds(number);
-            case "m" -> Duration.ofMinutes(number);
-            case "h" -> Duration.ofHours(number);
-            default -> Duration.ofDays(number);
-        };
+        return DurationText.parse(text).orElseThrow(() -> wrong(option, text, "is not a valid duration"));
+    }
+
+    /** Parses the lifetime of a certificate, in whole seconds. */
+    static Duration lifetime(String option, String text) {
+        return DurationText.parse(text)
+                .map(length -> length.withNanos(0))
+                .filter(length -> !length.isZero() && length.compareTo(DurationText.LONGEST_IN_GO) <= 0)
+                .orElseThrow(() -> new OperatorException(
+                        FailureKind.USAGE,
+                        "read " + option,
+                        "",
+                        "\"" + text + "\" is not a duration between one second and 292 years",
+                        "use a duration such as 30m, 1h30m or 7d"));
     }
 
     /** Parses a repeat interval and enforces its minimum. */

@@ -18,10 +18,9 @@ final class EtcdRecoverCommand extends OneOffCommand {
 
     @Option(
             names = "--from",
-            defaultValue = "",
             paramLabel = "HOST",
             description = "Control plane to recover from. Default: the one with the newest data.")
-    private String from;
+    private String from = "";
 
     EtcdRecoverCommand() {
         super(RunKind.RECOVER);

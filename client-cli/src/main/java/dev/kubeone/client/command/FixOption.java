@@ -17,11 +17,10 @@ final class FixOption {
 
     @Option(
             names = "--fix",
-            defaultValue = "",
             paramLabel = "KINDS",
             description = "Comma-separated kinds of drift to repair: os, repositories, containerd, packages, files, "
                     + "labels, addons, machines, certificates; or all or none. Other drift is only reported.")
-    private String kinds;
+    private String kinds = "";
 
     boolean given() {
         return !kinds.isEmpty();

@@ -1,8 +1,8 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.ExitCodes;
-import dev.kubeone.client.dialogue.RolloutDialogue;
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.ExitCodes;
+import dev.kubeone.client.follow.RolloutFollower;
+import dev.kubeone.client.follow.Screen;
 import dev.kubeone.client.run.FleetOverview;
 import dev.kubeone.client.run.Rollout;
 import dev.kubeone.client.server.Purpose;
@@ -38,32 +38,28 @@ final class FleetCommand extends GroupCommand {
     private static final String UNKNOWN = "unknown";
 
     private static final RunOptions APPLY =
-            RunOptions.of(new RunKind.ApplyOptions(EnumSet.allOf(DriftKind.class), false));
+            RunOptions.of(new RunKind.ApplyOptions(EnumSet.allOf(DriftKind.class), false, false));
 
     /** The fleet whose latest rollout a command is about. */
-    static final class Target {
+    static final class Target extends CommandPart {
         @Parameters(index = "0", paramLabel = "FLEET", description = "Fleet name.")
         private String name;
 
         @Mixin
         private OutputOption output;
 
-        int with(RootCommand root, ToIntFunction<RolloutDialogue> action) {
-            try (var server = root.connect(Purpose.LOOK)) {
+        int with(ToIntFunction<RolloutFollower> action) {
+            try (var server = connect(Purpose.LOOK)) {
                 var rollout = Rollout.latest(server, name);
                 return action.applyAsInt(
-                        new RolloutDialogue(output.screen(root).about(rollout.command()), server, rollout));
+                        new RolloutFollower(output.screen().about(rollout.command()), server, rollout));
             }
         }
     }
 
     static final class Reason {
-        @Option(
-                names = "--reason",
-                defaultValue = "",
-                paramLabel = "TEXT",
-                description = "Reason to record in the rollout's history.")
-        private String text;
+        @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the rollout's history.")
+        private String text = "";
     }
 
     @Command(
@@ -71,8 +67,8 @@ final class FleetCommand extends GroupCommand {
             description = {"Validate a fleet file and its manifests.", "Does not contact any server or host."},
             footer = {"", "Example:", "  kubeone-client fleet validate -f fleet.yaml"})
     int validate(@Mixin FleetOption file) {
-        var loaded = file.load(root().console());
-        root().console()
+        var loaded = file.load();
+        console()
                 .out()
                 .println("fleet " + loaded.fleet().name() + " is valid: "
                         + Count.of(loaded.clusters().size(), "cluster"));
@@ -87,18 +83,16 @@ final class FleetCommand extends GroupCommand {
             },
             footer = {"", "Example:", "  kubeone-client fleet status -f fleet.yaml"})
     int status(@Mixin FleetOption file, @Mixin OutputOption output) {
-        var root = root();
-        var loaded = file.load(root.console());
-        try (var server = root.connect(Purpose.WORK)) {
+        var loaded = file.load();
+        try (var server = connect(Purpose.WORK)) {
             var waves = loaded.fleet().waves().stream()
                     .map(wave -> wave.map(member -> new FleetOverview.Member(
                             Objects.requireNonNull(loaded.manifests().get(member))
                                     .manifest(),
-                            () -> loaded.sealed(member, server, root))))
+                            () -> loaded.sealed(member, server))))
                     .toList();
             return show(
-                    output.screen(root),
-                    new FleetOverview(server, APPLY, root.console().who()).of(waves));
+                    output.screen(), new FleetOverview(server, APPLY, console().who()).of(waves));
         }
     }
 
@@ -107,7 +101,7 @@ final class FleetCommand extends GroupCommand {
             description = {"Show what fleet apply would change.", "Exits with 20 if a cluster could not be planned."},
             footer = {"", "Example:", "  kubeone-client fleet plan -f fleet.yaml"})
     int plan(@Mixin RolloutOptions rollout) {
-        return rollout.start(root(), RunKind.APPLY, APPLY, null);
+        return rollout.start(RunKind.APPLY, APPLY, null);
     }
 
     @Command(
@@ -118,7 +112,7 @@ final class FleetCommand extends GroupCommand {
             },
             footer = {"", "Example:", "  kubeone-client fleet apply -f fleet.yaml"})
     int apply(@Mixin RolloutOptions rollout, @Mixin RolloutOptions.Approval approval) {
-        return rollout.start(root(), RunKind.APPLY, APPLY, approval);
+        return rollout.start(RunKind.APPLY, APPLY, approval);
     }
 
     @Command(
@@ -131,9 +125,9 @@ final class FleetCommand extends GroupCommand {
             @Option(names = "--security-only", description = "Install only security updates and what they depend on.")
                     boolean securityOnly,
             @Option(names = "--dry-run", description = "Show the plans and change nothing.") boolean dryRun) {
-        var options = RunOptions.of(new RunKind.PatchOptions(
-                true, securityOnly, root().console().clock().millis()));
-        return rollout.start(root(), RunKind.PATCH, options, dryRun ? null : approval);
+        var options = RunOptions.of(
+                new RunKind.PatchOptions(true, securityOnly, console().clock().millis()));
+        return rollout.start(RunKind.PATCH, options, dryRun ? null : approval);
     }
 
     @Command(
@@ -141,7 +135,7 @@ final class FleetCommand extends GroupCommand {
             description = "Follow the latest rollout of a fleet until it finishes or needs a decision.",
             footer = {"", "Example:", "  kubeone-client fleet watch shops"})
     int watch(@Mixin Target fleet) {
-        return fleet.with(root(), dialogue -> dialogue.watch());
+        return fleet.with(rollout -> rollout.watch());
     }
 
     @Command(
@@ -154,7 +148,7 @@ final class FleetCommand extends GroupCommand {
                             names = {"-y", "--auto-approve"},
                             description = "Approve without prompting.")
                     boolean approved) {
-        return fleet.with(root(), dialogue -> dialogue.approve(approved));
+        return fleet.with(rollout -> rollout.approve(approved));
     }
 
     @Command(
@@ -162,7 +156,7 @@ final class FleetCommand extends GroupCommand {
             description = "Start no more clusters until the rollout is resumed.",
             footer = {"", "Example:", "  kubeone-client fleet pause shops --reason 'sales event'"})
     int pause(@Mixin Target fleet, @Mixin Reason reason) {
-        return fleet.with(root(), dialogue -> dialogue.decide("pause", "", reason.text));
+        return fleet.with(rollout -> rollout.decide("pause", "", reason.text));
     }
 
     @Command(
@@ -170,7 +164,7 @@ final class FleetCommand extends GroupCommand {
             description = "Resume a paused rollout.",
             footer = {"", "Example:", "  kubeone-client fleet resume shops"})
     int resume(@Mixin Target fleet, @Mixin Reason reason) {
-        return fleet.with(root(), dialogue -> dialogue.decide("resume", "", reason.text));
+        return fleet.with(rollout -> rollout.decide("resume", "", reason.text));
     }
 
     @Command(
@@ -187,7 +181,7 @@ final class FleetCommand extends GroupCommand {
                             description = "Cluster name. Default: all failed clusters.")
                     String cluster,
             @Mixin Reason reason) {
-        return fleet.with(root(), dialogue -> dialogue.retry(cluster, reason.text));
+        return fleet.with(rollout -> rollout.retry(cluster, reason.text));
     }
 
     @Command(
@@ -198,7 +192,7 @@ final class FleetCommand extends GroupCommand {
             @Mixin Target fleet,
             @Parameters(index = "1", paramLabel = "CLUSTER", description = "Cluster name.") String cluster,
             @Mixin Reason reason) {
-        return fleet.with(root(), dialogue -> dialogue.decide("skip", cluster, reason.text));
+        return fleet.with(rollout -> rollout.decide("skip", cluster, reason.text));
     }
 
     @Command(
@@ -206,7 +200,7 @@ final class FleetCommand extends GroupCommand {
             description = "Cancel a rollout after its open runs finish.",
             footer = {"", "Example:", "  kubeone-client fleet cancel shops"})
     int cancel(@Mixin Target fleet, @Mixin Reason reason) {
-        return fleet.with(root(), dialogue -> dialogue.decide("cancel", "", reason.text));
+        return fleet.with(rollout -> rollout.decide("cancel", "", reason.text));
     }
 
     /** Returns 0 if every cluster is healthy, 10 if one is unhealthy, and otherwise 14. */

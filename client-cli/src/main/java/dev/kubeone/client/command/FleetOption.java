@@ -1,7 +1,6 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.catalog.limits.InputLimit;
-import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.fields.FleetFields;
 import dev.kubeone.manifests.loading.BoundedFile;
@@ -10,7 +9,6 @@ import dev.kubeone.manifests.loading.ManifestRefusedException;
 import dev.kubeone.manifests.reading.FleetReader;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -25,12 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flag that selects a fleet file. */
-final class FleetOption {
+final class FleetOption extends CommandPart {
     private static final int LARGEST = InputLimit.FLEET.most();
 
     @Option(
@@ -44,28 +42,27 @@ final class FleetOption {
     record Loaded(
             FleetFields.Fleet fleet,
             Map<FleetFields.Member, ManifestFile> manifests,
-            UnaryOperator<FleetFields.Member> located) {
+            Function<FleetFields.Member, ManifestOption> flags) {
         List<KubeOneCluster> clusters() {
             return manifests.values().stream().map(ManifestFile::manifest).toList();
         }
 
         /** Seals the cluster's secrets for the workers of its site. */
-        FleetRequest.Cluster sealed(FleetFields.Member member, Server server, RootCommand root) {
-            var file = ManifestOption.of(located.apply(member))
-                    .sealed(Objects.requireNonNull(manifests.get(member)), server, root);
+        FleetRequest.Cluster sealed(FleetFields.Member member, Server server) {
+            var file = flags.apply(member).sealed(Objects.requireNonNull(manifests.get(member)), server);
             return new FleetRequest.Cluster(file.manifest(), file.files());
         }
     }
 
     /** @throws ManifestRefusedException with the problems of the fleet file and of all its manifests */
-    Loaded load(ConsoleContext console) {
+    Loaded load() {
         var manifests = new LinkedHashMap<FleetFields.Member, ManifestFile>();
         var refusals = new ArrayList<ManifestRefusedException>();
         var reader = new FleetReader(file);
-        var fleet = reader.read(text(console), member -> {
+        var fleet = reader.read(text(), member -> {
             try {
-                var loaded = ManifestOption.of(located(member)).load(console);
-                loaded.warnings().forEach(warning -> console.err().println("warning: " + warning));
+                var loaded = located(member).load();
+                loaded.warnings().forEach(this::warn);
                 manifests.put(member, loaded);
                 return Optional.of(loaded.manifest());
             } catch (ManifestRefusedException invalid) {
@@ -82,12 +79,14 @@ final class FleetOption {
         return new Loaded(fleet, manifests, this::located);
     }
 
-    private FleetFields.Member located(FleetFields.Member member) {
-        return new FleetFields.Member(
-                beside(member.manifest()),
-                beside(member.terraform()),
-                beside(member.credentials()),
-                beside(member.workerKey()));
+    private ManifestOption located(FleetFields.Member member) {
+        return ManifestOption.of(
+                new FleetFields.Member(
+                        beside(member.manifest()),
+                        beside(member.terraform()),
+                        beside(member.credentials()),
+                        beside(member.workerKey())),
+                root());
     }
 
     private String beside(String path) {
@@ -98,10 +97,10 @@ final class FleetOption {
         }
     }
 
-    private String text(ConsoleContext console) {
+    private String text() {
         var what = "read the fleet file";
         try {
-            var bytes = BoundedFile.read(console.directory().resolve(file), LARGEST)
+            var bytes = BoundedFile.read(console().directory().resolve(file), LARGEST)
                     .orElseThrow(() -> unreadable(what, file, "the file is larger than 1 MB", null));
             return FileText.of(bytes);
         } catch (FileRefusedException e) {
@@ -113,7 +112,6 @@ final class FleetOption {
 
     private static OperatorException unreadable(String what, String where, String why, @Nullable Exception cause) {
         return new OperatorException(
-                new Failure(FailureKind.MANIFEST, what, where, why, "specify a fleet file in UTF-8 with -f FILE"),
-                cause);
+                FailureKind.MANIFEST, what, where, why, "specify a fleet file in UTF-8 with -f FILE", cause);
     }
 }

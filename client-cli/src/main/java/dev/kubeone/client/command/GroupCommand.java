@@ -1,32 +1,21 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.compat.Dialect;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
+import java.util.List;
 
 /** Base class for a command that only has subcommands. */
-abstract class GroupCommand implements Runnable {
-    @ParentCommand
-    private RootCommand root;
-
-    @Spec
-    private CommandSpec spec;
-
-    RootCommand root() {
-        return root;
+abstract class GroupCommand extends Subcommand {
+    /** The order of the subcommands in the help, unless it is that of their classes followed by the methods by name. */
+    List<String> order() {
+        return List.of();
     }
 
     @Override
-    public void run() {
-        if (root.dialect() == Dialect.KUBEONE) {
-            spec.commandLine().usage(root.console().out());
-            return;
+    public Integer call() {
+        if (isKubeOne()) {
+            command().usage(console().out());
+            return 0;
         }
-        throw new ParameterException(
-                spec.commandLine(),
-                "missing subcommand: expected one of "
-                        + String.join(", ", spec.subcommands().keySet()));
+        var names = command().getSubcommands().keySet();
+        throw invalid("missing subcommand: expected " + (names.size() > 1 ? "one of " : "") + String.join(", ", names));
     }
 }

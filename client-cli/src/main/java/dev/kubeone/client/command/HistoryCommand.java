@@ -1,6 +1,5 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.Screen;
 import dev.kubeone.client.run.Retry;
 import dev.kubeone.client.run.RunCatalogue;
 import dev.kubeone.client.run.RunDescription;
@@ -11,45 +10,36 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.run.RunStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "history",
         description = "List a cluster's runs and show the steps and decisions of one run.",
         footer = {"", "Example:", "  kubeone-client history prod"})
-final class HistoryCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class HistoryCommand extends Subcommand {
     @Mixin
     private ClusterArgument cluster;
 
     @Mixin
     private OutputOption output;
 
-    @Option(
-            names = "--run",
-            defaultValue = "",
-            paramLabel = "ID",
-            description = "Run to show. Default: the latest run.")
-    private String runId;
+    @Option(names = "--run", paramLabel = "ID", description = "Run to show. Default: the latest run.")
+    private String runId = "";
 
     @Override
     public Integer call() {
         var name = cluster.name();
-        try (var server = root.connect(Purpose.LOOK)) {
+        try (var server = connect(Purpose.LOOK)) {
             var runs = new Runs(server);
             var run = runs.run(runs.find(name, runId));
             var description = run.describe();
             var snapshot = run.awaitSnapshot();
             var others = server.complete() ? new RunCatalogue(server).runsOf(name) : List.of(description);
             var document = new HistoryDocument(name, others, snapshot.silence(), snapshot.answer(), run.retries());
-            screen().about(run.command()).answer(document, lines(document));
+            output.screen().about(run.command()).answer(document, lines(document));
             return snapshot.status().isPresent() || snapshot.endedWithoutStatus()
                     ? 0
                     : FailureKind.HOST_UNREACHABLE.exitCode();
@@ -77,7 +67,8 @@ final class HistoryCommand implements Callable<Integer> {
     }
 
     private List<String> lines(HistoryDocument document) {
-        var lines = new ArrayList<>(HistoryText.table(document.runs(), "RUN", screen().nowMs()));
+        var lines = new ArrayList<>(
+                HistoryText.table(document.runs(), "RUN", output.screen().nowMs()));
         lines.add("");
         if (document.run() == null) {
             lines.add(document.silence());
@@ -86,9 +77,5 @@ final class HistoryCommand implements Callable<Integer> {
             lines.addAll(HistoryText.lines(document.run(), document.laterTries()));
         }
         return lines;
-    }
-
-    private Screen screen() {
-        return output.screen(root);
     }
 }

@@ -1,6 +1,5 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.run.HostKeyRequests;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.client.terminal.Question;
@@ -16,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** The flag of every command that contacts the hosts of a manifest. */
-final class HostKeysOption {
+final class HostKeysOption extends CommandPart {
 
     @Option(
             names = "--accept-new-host-keys",
@@ -30,12 +29,12 @@ final class HostKeysOption {
      *
      * @throws OperatorException if the user or the worker refuses a key
      */
-    void confirm(KubeOneCluster manifest, Server server, ConsoleContext console) {
+    void confirm(KubeOneCluster manifest, Server server) {
         var hosts = manifest.hosts().stream()
                 .filter(host -> !host.local() && !pinned(host))
                 .toList();
         var simulated = Names.sameHosts(server.taskQueue(), Names.SIMULATED_TASK_QUEUE);
-        if (hosts.isEmpty() || simulated || !(accepted || console.inputIsTerminal())) {
+        if (hosts.isEmpty() || simulated || !(accepted || console().inputIsTerminal())) {
             return;
         }
         if (!accepted && server.at(manifest.site()).siteIsOffline()) {
@@ -43,11 +42,10 @@ final class HostKeysOption {
             return;
         }
         // The hosts behind a bastion can be reached only after its key is recorded.
-        var answer = send(console, server.at(manifest.site()), manifest.name(), new HostKeysRequest(hosts, List.of()));
+        var answer = send(server.at(manifest.site()), manifest.name(), new HostKeysRequest(hosts, List.of()));
         while (!answer.keys().isEmpty()) {
-            accept(answer, console);
-            answer = send(
-                    console, server.at(manifest.site()), manifest.name(), new HostKeysRequest(hosts, answer.keys()));
+            accept(answer);
+            answer = send(server.at(manifest.site()), manifest.name(), new HostKeysRequest(hosts, answer.keys()));
         }
     }
 
@@ -56,28 +54,26 @@ final class HostKeysOption {
                 && (host.bastion().isEmpty() || !host.bastionHostPublicKey().isBlank());
     }
 
-    private HostKeysAnswer send(ConsoleContext console, Server server, String cluster, HostKeysRequest request) {
+    private HostKeysAnswer send(Server server, String cluster, HostKeysRequest request) {
         var wanted = accepted || !request.confirmed().isEmpty();
         var answer = new HostKeyRequests(server).send(cluster, request, wanted);
         if (answer.isEmpty() && wanted) {
-            console.err()
-                    .println("warning: the worker is too old to accept new host keys; upgrade it, or in local mode"
-                            + " run: kubeone-client local stop");
+            warn("the worker is too old to accept new host keys; upgrade it, or in local mode"
+                    + " run: kubeone-client local stop");
         }
         // Without the flag, the command treats a host with an unknown key like any host that it cannot use.
         return answer.filter(keys -> accepted || !keys.forbidden()).orElse(HostKeysAnswer.NONE);
     }
 
-    private void accept(HostKeysAnswer answer, ConsoleContext console) {
+    private void accept(HostKeysAnswer answer) {
         if (answer.forbidden()) {
             throw new OperatorException(HostKeysAnswer.refusal(answer.keys()));
         }
-        console.err().println(accepted ? "Accepting new host keys:" : "The worker does not know these host keys:");
+        notice(accepted ? "Accepting new host keys:" : "The worker does not know these host keys:");
         answer.keys()
-                .forEach(key -> console.err()
-                        .println("  " + key.name() + " (" + key.host() + " port " + key.port() + ")  "
-                                + key.fingerprint()));
-        if (!accepted && !confirmedByUser(console)) {
+                .forEach(key -> notice(
+                        "  " + key.name() + " (" + key.host() + " port " + key.port() + ")  " + key.fingerprint()));
+        if (!accepted && !confirmedByUser()) {
             throw new OperatorException(
                     FailureKind.HOST_KEY_MISMATCH,
                     "accept new host keys",
@@ -87,9 +83,9 @@ final class HostKeysOption {
         }
     }
 
-    private static boolean confirmedByUser(ConsoleContext console) {
-        console.err().println("Compare them with the output of this command on each host's console:");
-        console.err().println("  for key in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf $key; done");
-        return Question.confirmed(console, "Trust these keys? Enter \"yes\" to continue: ", "yes");
+    private boolean confirmedByUser() {
+        notice("Compare them with the output of this command on each host's console:");
+        notice("  for key in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf $key; done");
+        return Question.confirmed(console(), "Trust these keys? Enter \"yes\" to continue: ", "yes");
     }
 }

@@ -1,7 +1,6 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
-import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.scaffold.InitOptions;
 import dev.kubeone.client.scaffold.Scaffold;
 import dev.kubeone.model.failure.FailureKind;
@@ -12,15 +11,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "init",
@@ -29,14 +23,8 @@ import picocli.CommandLine.Spec;
             "On a terminal, prompts for missing values. Never overwrites files and does not contact a " + "server."
         },
         footer = {"", "Example:", "  kubeone-client init --provider hetzner --cluster-name demo --terraform demo"})
-final class InitCommand implements Callable<Integer> {
+final class InitCommand extends Subcommand {
     private static final String CLUSTER = "demo";
-
-    @ParentCommand
-    private RootCommand root;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(
             names = "--provider",
@@ -78,14 +66,13 @@ final class InitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var kubeOne = root.dialect() == Dialect.KUBEONE;
-        var prompts = interactive || (!kubeOne && root.console().inputIsTerminal());
+        var kubeOne = isKubeOne();
+        var prompts = interactive || (!kubeOne && console().inputIsTerminal());
         if (path.isPresent() && !pathOption.equals(".")) {
-            throw new ParameterException(spec.commandLine(), "specify the directory with either --path or DIR");
+            throw invalid("specify the directory with either --path or DIR");
         }
         var name = provider.map(given -> given.replace("vmware-cloud-director", "vmwareCloudDirector"));
-        var directory =
-                root.console().directory().resolve(path.orElse(pathOption)).normalize();
+        var directory = console().directory().resolve(path.orElse(pathOption)).normalize();
         var options = prompts ? prompted(name) : fromFlags(name, kubeOne);
         var problems = Scaffold.problems(options);
         if (!problems.isEmpty()) {
@@ -93,8 +80,8 @@ final class InitCommand implements Callable<Integer> {
         }
         var files = Scaffold.files(options);
         Scaffold.write(directory, files);
-        files.keySet().forEach(file -> root.console().out().println("wrote " + directory.resolve(file)));
-        next(options, directory).forEach(root.console().out()::println);
+        files.keySet().forEach(file -> console().out().println("wrote " + directory.resolve(file)));
+        next(options, directory).forEach(console().out()::println);
         return 0;
     }
 
@@ -145,16 +132,16 @@ final class InitCommand implements Callable<Integer> {
             if (wrong.isEmpty() || given.isEmpty()) {
                 return given.orElse(byDefault);
             }
-            root.console().err().println(String.join("; ", wrong));
+            notice(String.join("; ", wrong));
         }
     }
 
     /** Returns the entered text, the default for an empty line, or empty at the end of input. */
     private Optional<String> answer(String question, String byDefault) {
-        root.console().err().print(question + " [" + byDefault + "]: ");
-        root.console().err().flush();
+        console().err().print(question + " [" + byDefault + "]: ");
+        console().err().flush();
         try {
-            var line = root.console().in().readLine();
+            var line = console().in().readLine();
             return Optional.ofNullable(line).map(text -> text.isBlank() ? byDefault : text.strip());
         } catch (IOException cause) {
             throw new UncheckedIOException("could not read standard input", cause);

@@ -4,10 +4,8 @@ import dev.kubeone.client.console.UserDirectory;
 import dev.kubeone.client.server.PersonalKey;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "key",
@@ -19,21 +17,17 @@ import picocli.CommandLine.ParentCommand;
             "  alice@example.org namespaces=\"kubeone:view,kubeone:operate\" ssh-ed25519 AAAA..."
         },
         footer = {"", "Example:", "  kubeone-client key >> allowed_signers"})
-final class KeyCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class KeyCommand extends Subcommand {
     @Mixin
     private OutputOption output;
 
     @Override
     public Integer call() {
-        var key = PersonalKey.of(root.console(), UserDirectory.state(root.console()));
+        var key = PersonalKey.of(console(), UserDirectory.state(console()));
         var facts = new LinkedHashMap<String, String>();
         facts.put("principal", key.who());
         facts.put("publicKey", key.publicLine());
         facts.put("fingerprint", key.fingerprint());
-        output.screen(root).answer(facts, List.of(key.who() + " " + key.publicLine()));
-        return 0;
+        return output.answer(facts, List.of(key.who() + " " + key.publicLine()));
     }
 }

@@ -7,7 +7,6 @@ import dev.kubeone.manifests.loading.ListedAddon;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
 
 /** Lists addons with KubeOne's names, columns and JSON document. */
 @Command(
@@ -16,9 +15,6 @@ import picocli.CommandLine.ParentCommand;
         subcommands = AddonsApplyCommand.class,
         footer = {"", "Example:", "  kubeone addons list -m kubeone.yaml"})
 final class KubeOneAddonsCommand {
-    @ParentCommand
-    private RootCommand root;
-
     record Addon(String name, String status) {}
 
     @Command(
@@ -26,8 +22,7 @@ final class KubeOneAddonsCommand {
             description = "List addons and built-in components.",
             footer = {"", "Example:", "  kubeone addons list -m kubeone.yaml -o json"})
     int list(@Mixin ManifestOption manifest, @Mixin OutputOption output) {
-        var file = manifest.read(root.console());
-        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
+        var file = manifest.warned(manifest.read());
         var addons = new TreeMap<String, Addon>();
         for (var listed : ListedAddon.of(file)) {
             var name = kubeOneName(listed);
@@ -39,8 +34,7 @@ final class KubeOneAddonsCommand {
         }
         var table = new Table("Name", "Status");
         addons.values().forEach(addon -> table.row(addon.name(), addon.status()));
-        output.screen(root).answer(addons, table.lines());
-        return 0;
+        return output.answer(addons, table.lines());
     }
 
     private static String kubeOneName(ListedAddon addon) {

@@ -1,42 +1,42 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.compat.Dialect;
+import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Adds KubeOne's command names to those in {@link Commands}. */
 final class KubeOneCommands {
-    private static final Map<String, Supplier<Object>> ALL = new TreeMap<>(Map.of(
+    private static final Map<String, AnnotatedElement> ALL = new TreeMap<>(Map.of(
             "addons",
-            KubeOneAddonsCommand::new,
+            KubeOneAddonsCommand.class,
             "document",
-            DocumentCommand::new,
+            DocumentCommand.class,
             "install",
-            InstallCommand::new,
+            OlderCommand.Install.class,
             "local",
-            SingleNodeCommand::new,
+            SingleNodeCommand.class,
             "migrate",
-            MigrateCommand::new,
+            MigrateCommand.class,
             "reset",
-            StartResetCommand::new,
+            StartResetCommand.class,
             "upgrade",
-            UpgradeCommand::new,
+            OlderCommand.Upgrade.class,
             "version",
-            KubeOneVersionCommand::new));
+            KubeOneVersionCommand.class));
 
     /** {@code kubeone-client} accepts these too, but does not list them. */
     private static final Set<String> SHARED = Set.of("document", "install", "migrate", "reset", "upgrade");
 
     /** There, these prompt like its other commands. */
-    private static final Map<String, Supplier<Object>> OF_CLIENT =
-            Map.of("install", StartInstallCommand::new, "upgrade", StartUpgradeCommand::new);
+    private static final Map<String, AnnotatedElement> OF_CLIENT =
+            Map.of("install", StartInstallCommand.class, "upgrade", StartUpgradeCommand.class);
 
     /** Command lines that run no command. */
     private static final Set<String> ROOT_ONLY = Set.of("--help", "-h", "help", "--version", "-V");
@@ -54,21 +54,20 @@ final class KubeOneCommands {
         var own = ALL.keySet().stream()
                 .filter(name -> dialect == Dialect.KUBEONE || (SHARED.contains(name) && given.contains(name)))
                 .toList();
-        var namesOwn = own.stream().anyMatch(given::contains);
-        var namesOther = others().stream().anyMatch(given::contains);
-        var all = given.contains("completion") || given.contains("document") || (!namesOwn && !namesOther);
-        if (all || namesOther) {
-            for (var command : all ? Commands.all() : Commands.in(words)) {
-                var line = new CommandLine(command);
-                if (!own.contains(line.getCommandName())) {
-                    root.addSubcommand(line);
-                }
+        var all = given.contains("completion")
+                || given.contains("document")
+                || given.stream()
+                        .noneMatch(word -> own.contains(word) || Commands.all().containsKey(word));
+        Commands.all().forEach((name, command) -> {
+            if (!own.contains(name) && (all || given.contains(name))) {
+                root.addSubcommand(parser(command, root));
             }
-        }
+        });
         ALL.forEach((name, command) -> {
             if (own.contains(name) && (all || given.contains(name))) {
-                var chosen = dialect == Dialect.CLIENT ? OF_CLIENT.getOrDefault(name, command) : command;
-                root.addSubcommand(renamed(new CommandLine(chosen.get()), name));
+                root.addSubcommand(renamed(
+                        parser(dialect == Dialect.CLIENT ? OF_CLIENT.getOrDefault(name, command) : command, root),
+                        name));
             }
         });
     }
@@ -76,19 +75,25 @@ final class KubeOneCommands {
     /** Returns the first line of a command's description, if the dialect lists the command. */
     static Optional<String> summary(Dialect dialect, String name) {
         return Optional.ofNullable(dialect == Dialect.KUBEONE ? ALL.get(name) : null)
-                .or(() -> Commands.named(name))
-                .map(command ->
-                        command.get().getClass().getAnnotation(Command.class).description()[0]);
+                .or(() -> Optional.ofNullable(Commands.all().get(name)))
+                .map(command -> command.getAnnotation(Command.class).description()[0]);
     }
 
     /** Returns the names that are not in {@link Commands}. */
     static List<String> additional() {
-        var others = others();
-        return ALL.keySet().stream().filter(name -> !others.contains(name)).toList();
+
+        return ALL.keySet().stream()
+                .filter(name -> !Commands.all().containsKey(name))
+                .toList();
     }
 
-    private static List<String> others() {
-        return Commands.groups().values().stream().flatMap(List::stream).toList();
+    private static CommandLine parser(AnnotatedElement command, CommandLine root) {
+        var line = new CommandLine(command, root.getFactory());
+        if (line.getCommand() instanceof GroupCommand group) {
+            var spec = line.getCommandSpec();
+            group.order().forEach(name -> spec.addSubcommand(name, spec.removeSubcommand(name)));
+        }
+        return line;
     }
 
     private static CommandLine renamed(CommandLine command, String name) {

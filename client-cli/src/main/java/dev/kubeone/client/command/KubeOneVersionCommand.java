@@ -6,18 +6,13 @@ import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.client.output.DataWriter;
 import dev.kubeone.client.output.OutputFormat;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "version",
         description = "Print the versions of the client and machine-controller as JSON.",
         footer = {"", "Example:", "  kubeone version"})
-final class KubeOneVersionCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class KubeOneVersionCommand extends Subcommand {
     record Versions(
             Info kubeone,
             @JsonProperty("machine_controller") Info machineController) {}
@@ -44,9 +39,7 @@ final class KubeOneVersionCommand implements Callable<Integer> {
         var versions =
                 new Versions(Info.of(ProductVersion.text(), platform()), Info.of(machineController(), "linux/amd64"));
         // Scripts match Go's layout, which has no space before the colon.
-        root.console()
-                .out()
-                .println(DataWriter.write(versions, OutputFormat.json).replace("\" : ", "\": "));
+        console().out().println(DataWriter.write(versions, OutputFormat.json).replace("\" : ", "\": "));
         return 0;
     }
 

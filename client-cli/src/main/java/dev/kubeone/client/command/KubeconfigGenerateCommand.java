@@ -5,7 +5,6 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -19,24 +18,22 @@ import picocli.CommandLine.ParentCommand;
                     + "Kubernetes cannot revoke a certificate, so keep the lifetime short."
         },
         footer = {"", "Example:", "  kubeone-client kubeconfig generate prod --user ana --group developers --ttl 8h"})
-final class KubeconfigGenerateCommand implements Callable<Integer> {
+final class KubeconfigGenerateCommand extends Subcommand {
     @ParentCommand
     private KubeconfigCommand parent;
 
     @Parameters(
             index = "0",
             arity = "0..1",
-            defaultValue = "",
             paramLabel = "CLUSTER",
             description = "Cluster name. Uses the hosts from its latest run instead of a manifest.")
-    private String cluster;
+    private String cluster = "";
 
     @Option(
             names = {"--user", "--cn"},
-            defaultValue = "",
             paramLabel = "NAME",
             description = "User name (the certificate's common name). Default: USER@HOSTNAME of this machine.")
-    private String user;
+    private String user = "";
 
     @Option(
             names = {"--group", "--on"},
@@ -58,13 +55,12 @@ final class KubeconfigGenerateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var identity = new ClientIdentity(user(), groups(), Lifetime.parse("--ttl", lifetime));
-        var dialogue = parent;
-        return parent.withCluster(cluster, (manifest, server) -> dialogue.generate(manifest, identity, server));
+        return parent.generate(
+                cluster, new ClientIdentity(user(), groups(), DurationOptions.lifetime("--ttl", lifetime)));
     }
 
     private String user() {
-        return user.isEmpty() ? parent.console().who() : checked(user);
+        return user.isEmpty() ? console().who() : checked(user);
     }
 
     private List<String> groups() {

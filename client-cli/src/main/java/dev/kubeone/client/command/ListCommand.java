@@ -8,26 +8,21 @@ import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.text.HistoryText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "list",
         description = {"List clusters and their latest runs.", "Also reports open runs that are unsigned."},
         footer = {"", "Example:", "  kubeone-client list -o json"})
-final class ListCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class ListCommand extends Subcommand {
     @Mixin
     private OutputOption output;
 
     @Override
     public Integer call() {
-        try (var server = root.connect(Purpose.LOOK)) {
-            var screen = output.screen(root);
+        try (var server = connect(Purpose.LOOK)) {
+            var screen = output.screen();
             var runs = new RunCatalogue(server).clusters();
             var unsigned = new UnsignedRuns(server);
             var clusters = runs.stream()

@@ -10,12 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "local",
@@ -25,27 +21,15 @@ import picocli.CommandLine.Spec;
                     + "leave them running."
         },
         footer = {"", "Example:", "  kubeone-client local status"})
-final class LocalCommand implements Runnable {
-    @ParentCommand
-    private RootCommand root;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(), "missing subcommand: expected one of status, start, stop, logs");
-    }
+final class LocalCommand extends GroupCommand {
 
     @Command(
             name = "status",
             description = {"Show the status of the local server and workers.", "Does not start any process."},
             footer = {"", "Example:", "  kubeone-client local status"})
     int status(@Mixin OutputOption output) {
-        var status = LocalMode.of(root.console()).status();
-        output.screen(root).answer(status, lines(status));
-        return 0;
+        var status = LocalMode.of(console()).status();
+        return output.answer(status, lines(status));
     }
 
     @Command(
@@ -54,7 +38,7 @@ final class LocalCommand implements Runnable {
             footer = {"", "Example:", "  kubeone-client local start"})
     int start(@Mixin OutputOption output) {
         Logging.quiet();
-        LocalMode.of(root.console()).open(Purpose.START).close();
+        LocalMode.of(console()).open(Purpose.START).close();
         return status(output);
     }
 
@@ -66,13 +50,11 @@ final class LocalCommand implements Runnable {
             },
             footer = {"", "Example:", "  kubeone-client local stop"})
     int stop(@Mixin OutputOption output) {
-        var local = LocalMode.of(root.console());
+        var local = LocalMode.of(console());
         var ran = local.status().server().running();
         local.stop();
         if (ran) {
-            root.console()
-                    .err()
-                    .println("Stopped the local server and its workers; open runs resume at the next start");
+            notice("Stopped the local server and its workers; open runs resume at the next start");
         }
         return status(output);
     }
@@ -96,17 +78,16 @@ final class LocalCommand implements Runnable {
                             description = "Number of lines to print. Default: ${DEFAULT-VALUE}.")
                     int lines) {
         if (lines < 1) {
-            throw new ParameterException(spec.commandLine(), "--lines must be at least 1");
+            throw invalid("--lines must be at least 1");
         }
-        var local = LocalMode.of(root.console());
+        var local = LocalMode.of(console());
         var document = new LinkedHashMap<String, Object>();
         document.put("file", local.logFile(which.name()));
         document.put("lines", local.log(which.name(), lines));
         var text = new ArrayList<String>();
         text.add("==> " + local.logFile(which.name()));
         text.addAll(local.log(which.name(), lines));
-        output.screen(root).answer(document, text);
-        return 0;
+        return output.answer(document, text);
     }
 
     enum LogName {

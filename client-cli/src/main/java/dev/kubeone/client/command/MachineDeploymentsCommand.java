@@ -1,15 +1,14 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.MachinesDialogue;
+import dev.kubeone.client.run.MachineRequests;
 import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.text.Table;
+import dev.kubeone.model.messages.MachinesAnswer;
 import dev.kubeone.model.messages.MachinesRequest.Change;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "machinedeployments",
@@ -19,12 +18,8 @@ import picocli.CommandLine.Spec;
                     + "requested it."
         },
         footer = {"", "Example:", "  kubeone-client machinedeployments scale prod pool-a 5"})
-final class MachineDeploymentsCommand implements Runnable {
-    @ParentCommand
-    private RootCommand root;
-
-    @Spec
-    private CommandSpec spec;
+final class MachineDeploymentsCommand extends GroupCommand {
+    static final List<String> NONE = List.of("The cluster has no MachineDeployments.");
 
     /** Positional arguments that identify a MachineDeployment. */
     static final class Which {
@@ -35,21 +30,12 @@ final class MachineDeploymentsCommand implements Runnable {
         private String name;
     }
 
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(), "missing subcommand: expected one of list, scale, rollout, pause, resume");
-    }
-
     @Command(
             name = "list",
             description = "List MachineDeployments and their rollout progress.",
             footer = {"", "Example:", "  kubeone-client machinedeployments list prod"})
     int list(@Mixin ClusterArgument cluster, @Mixin OutputOption output) {
-        try (var server = root.connect(Purpose.LOOK)) {
-            return new MachinesDialogue(output.screen(root), cluster.name(), root::withSudoPassword)
-                    .deployments(server);
-        }
+        return show(request(this, Purpose.LOOK, cluster.name(), Change.NONE, "", 0), output);
     }
 
     @Command(
@@ -61,7 +47,7 @@ final class MachineDeploymentsCommand implements Runnable {
             @Parameters(index = "2", paramLabel = "REPLICAS", description = "Desired number of machines.") int replicas,
             @Mixin OutputOption output) {
         if (replicas < 0) {
-            throw new ParameterException(spec.commandLine(), "REPLICAS must be 0 or greater");
+            throw invalid("REPLICAS must be 0 or greater");
         }
         return change(which, Change.SCALE, replicas, output);
     }
@@ -91,9 +77,34 @@ final class MachineDeploymentsCommand implements Runnable {
     }
 
     private int change(Which which, Change change, int replicas, OutputOption output) {
-        try (var server = root.connect(Purpose.WORK)) {
-            return new MachinesDialogue(output.screen(root), ClusterName.checked(which.cluster), root::withSudoPassword)
-                    .change(server, change, which.name, replicas);
+        var deployments = request(this, Purpose.WORK, ClusterName.checked(which.cluster), change, which.name, replicas);
+        if (change == Change.SCALE) {
+            notice(
+                    "The next apply restores the replica count from the manifest. Update dynamicWorkers[].replicas too.");
         }
+        return show(deployments, output);
+    }
+
+    /** Changes one MachineDeployment, and returns all of them. */
+    static List<MachinesAnswer.Deployment> request(
+            CommandPart command, Purpose purpose, String cluster, Change change, String name, int replicas) {
+        try (var server = command.connect(purpose)) {
+            return new MachineRequests(server, command.root()::withSudoPassword)
+                    .ask(cluster, change, name, replicas)
+                    .machineDeployments();
+        }
+    }
+
+    private static int show(List<MachinesAnswer.Deployment> deployments, OutputOption output) {
+        var table = new Table("NAME", "MACHINES", "KUBELET", "STATE");
+        for (var each : deployments) {
+            var rollout = each.unfinished().isEmpty() ? "rolled out" : each.unfinished();
+            table.row(
+                    each.name(),
+                    String.valueOf(each.replicas()),
+                    each.kubelet(),
+                    (each.paused() ? "paused; " : "") + rollout);
+        }
+        return output.answer(deployments, deployments.isEmpty() ? NONE : table.lines());
     }
 }

@@ -2,16 +2,12 @@ package dev.kubeone.client.command;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "migrate",
         description = "Accept the migrations of older KubeOne releases.",
         footer = {"", "Example:", "  kubeone-client migrate to-ccm-csi"})
-final class MigrateCommand {
-    @ParentCommand
-    private RootCommand root;
-
+final class MigrateCommand extends CommandPart {
     @Command(name = "to-ccm-csi", description = "Do nothing, as in KubeOne 1.14.")
     @SuppressWarnings("UnusedVariable") // accepted for compatibility
     int toCcmCsi(
@@ -20,9 +16,7 @@ final class MigrateCommand {
                             description = "Has no effect.")
                     boolean approved,
             @Option(names = "--complete", description = "Has no effect.") boolean complete) {
-        root.console()
-                .err()
-                .println("Nothing to migrate: no supported Kubernetes version has in-tree cloud providers.");
+        notice("Nothing to migrate: no supported Kubernetes version has in-tree cloud providers.");
         return 0;
     }
 

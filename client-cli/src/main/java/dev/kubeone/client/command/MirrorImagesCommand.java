@@ -1,8 +1,6 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.client.compat.KubeOneImages;
-import dev.kubeone.client.dialogue.Screen;
 import dev.kubeone.client.images.ImageMirror;
 import dev.kubeone.client.output.Logging;
 import dev.kubeone.manifests.images.ClusterImage.Part;
@@ -14,7 +12,6 @@ import dev.kubeone.model.failure.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
@@ -22,12 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Populates a private registry for hosts that cannot reach public registries. */
 @Command(
@@ -49,14 +42,8 @@ import picocli.CommandLine.Spec;
             "  kubeone-client mirror-images registry.example.com --kubernetes-version 1.36.3 --dry-run",
             "  kubeone-client mirror-images localhost:5000/kubernetes --insecure -m kubeone.yaml"
         })
-final class MirrorImagesCommand implements Callable<Integer> {
+final class MirrorImagesCommand extends Subcommand {
     private static final int MOST_AT_ONCE = 50;
-
-    @ParentCommand
-    private RootCommand root;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(
             paramLabel = "REGISTRY",
@@ -68,11 +55,10 @@ final class MirrorImagesCommand implements Callable<Integer> {
 
     @Option(
             names = {"-k", "--kubernetes-version", "--kubernetes-versions"},
-            defaultValue = "",
             paramLabel = "VERSION",
             description = "Copy images for these comma-separated versions instead of a manifest. Default with "
                     + "kubeone: all supported versions.")
-    private String version;
+    private String version = "";
 
     @Option(
             names = "--filter",
@@ -117,43 +103,40 @@ final class MirrorImagesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (registry.isBlank() || registry.contains("://") || registry.endsWith("/")) {
-            throw new ParameterException(
-                    spec.commandLine(), "REGISTRY must be a host and optional path, such as registry.example.com/k8s");
+            throw invalid("REGISTRY must be a host and optional path, such as registry.example.com/k8s");
         }
         if (parallel < 1 || parallel > MOST_AT_ONCE) {
-            throw new ParameterException(spec.commandLine(), "--parallel must be between 1 and " + MOST_AT_ONCE);
+            throw invalid("--parallel must be between 1 and " + MOST_AT_ONCE);
         }
-        if (!root.debug()) {
+        if (!root().debug()) {
             Logging.quiet();
         }
         var wanted = providers.keeps();
         var copies =
                 copies().filter(copy -> wanted.test(copy.from())).distinct().toList();
-        return dryRun ? plan(copies) : copy(copies, new ImageMirror(root.console(), insecure));
+        return dryRun ? plan(copies) : copy(copies, new ImageMirror(console(), insecure));
     }
 
     private Stream<ImageCopy> copies() {
-        var given = spec.commandLine().getParseResult();
-        var named = given.hasMatchedOption("-m") || given.hasMatchedOption("-t");
-        if (version.isEmpty() && !named && root.dialect() == Dialect.KUBEONE) {
+        var named = manifest.given();
+        if (version.isEmpty() && !named && isKubeOne()) {
             return KubeOneImages.allVersions().stream().flatMap(this::copies);
         }
         if (version.isEmpty()) {
-            var file = HostlessManifest.read(manifest, root.console());
+            var file = manifest.readWithoutHosts();
             var wanted = file.manifest().versions().kubernetes();
             warnOfUnknownTags(wanted);
             return filtered(ManifestImages.copies(file, registry), wanted);
         }
         if (named) {
-            throw new ParameterException(
-                    spec.commandLine(), "--kubernetes-version cannot be combined with --manifest or --tfjson");
+            throw invalid("--kubernetes-version cannot be combined with --manifest or --tfjson");
         }
         var versions =
                 Stream.of(version.split(",", -1)).map(KubeOneImages::version).toList();
         try {
             versions.forEach(this::warnOfUnknownTags);
         } catch (IllegalArgumentException unknown) {
-            throw new ParameterException(spec.commandLine(), "--kubernetes-version: " + unknown.getMessage(), unknown);
+            throw invalid("--kubernetes-version: " + unknown.getMessage(), unknown);
         }
         return versions.stream().flatMap(this::copies);
     }
@@ -164,7 +147,7 @@ final class MirrorImagesCommand implements Callable<Integer> {
 
     /** In KubeOne, every filter includes the control plane, and the default components count as base images. */
     private Stream<ImageCopy> filtered(List<ImageCopy> copies, String kubernetes) {
-        var kubeOne = root.dialect() == Dialect.KUBEONE;
+        var kubeOne = isKubeOne();
         return copies.stream().filter(copy -> {
             var core = copy.part() == Part.base;
             var base = core || (kubeOne && KubeOneImages.isBase(copy.from(), kubernetes));
@@ -178,8 +161,7 @@ final class MirrorImagesCommand implements Callable<Integer> {
     }
 
     private void warnOfUnknownTags(String kubernetes) {
-        ClusterImages.unknownTagsWarning(kubernetes)
-                .ifPresent(warning -> root.console().err().println("warning: " + warning));
+        ClusterImages.unknownTagsWarning(kubernetes).ifPresent(this::warn);
     }
 
     enum Outcome {
@@ -210,8 +192,7 @@ final class MirrorImagesCommand implements Callable<Integer> {
         var planned = copies.stream()
                 .map(copy -> new Mirrored(copy.from(), copy.to(), Outcome.planned, ""))
                 .toList();
-        screen().answer(planned, planned.stream().map(Mirrored::line).toList());
-        return 0;
+        return output.answer(planned, planned.stream().map(Mirrored::line).toList());
     }
 
     /**
@@ -242,11 +223,11 @@ final class MirrorImagesCommand implements Callable<Integer> {
         while (all.size() < copies.size()) {
             var image = ended.take().get();
             all.add(image);
-            if (!screen().document()) {
-                screen().say(image.line());
+            if (!output.screen().document()) {
+                output.screen().say(image.line());
             }
         }
-        screen().answer(all, List.of(summary(all)));
+        output.screen().answer(all, List.of(summary(all)));
         if (failures.isEmpty()) {
             return 0;
         }
@@ -273,9 +254,5 @@ final class MirrorImagesCommand implements Callable<Integer> {
 
     private static long count(List<Mirrored> all, Outcome outcome) {
         return all.stream().filter(image -> image.outcome() == outcome).count();
-    }
-
-    private Screen screen() {
-        return output.screen(root);
     }
 }

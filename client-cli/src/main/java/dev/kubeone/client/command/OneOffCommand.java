@@ -1,8 +1,8 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.PlanDialogue;
-import dev.kubeone.client.dialogue.RunDialogue;
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.InteractiveRun;
+import dev.kubeone.client.follow.PlanPreview;
+import dev.kubeone.client.follow.Screen;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.messages.RunRequest;
@@ -21,16 +21,16 @@ abstract class OneOffCommand extends StartRunCommand {
 
     /** Distinguishes this request from earlier ones with the same arguments. */
     long now() {
-        return root().console().clock().millis();
+        return console().clock().millis();
     }
 
     @Override
-    int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
+    int carryOut(InteractiveRun run, Screen screen, ManifestFile sealed, Server server) {
         if (!dryRun) {
-            return dialogue.run(sealed, server);
+            return run.run(sealed, server);
         }
         var request = new RunRequest(
                 sealed.manifest(), sealed.files(), false, true, screen.console().who(), options());
-        return new PlanDialogue(kind(), screen).run(request, server);
+        return new PlanPreview(kind(), screen).run(request, server);
     }
 }

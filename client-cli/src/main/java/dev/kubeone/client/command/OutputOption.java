@@ -1,14 +1,15 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.Screen;
 import dev.kubeone.client.output.OutputFormat;
 import java.util.Arrays;
+import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The {@code -o} flag, which selects the output format. */
-final class OutputOption {
+final class OutputOption extends CommandPart {
     @Option(
             names = {"-o", "--output"},
             defaultValue = "text",
@@ -29,9 +30,15 @@ final class OutputOption {
         }
     }
 
-    Screen screen(RootCommand root) {
-        return new Screen(root.console(), root.ink(), format)
-                .naming(root.verbose())
-                .with(root.hints());
+    Screen screen() {
+        return new Screen(console(), root().ink(), format)
+                .naming(root().verbose())
+                .with(root().hints());
+    }
+
+    /** Prints the result of a command that has succeeded, and returns its exit code. */
+    int answer(Object data, List<String> lines) {
+        screen().answer(data, lines);
+        return 0;
     }
 }

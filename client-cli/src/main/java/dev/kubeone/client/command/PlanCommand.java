@@ -1,18 +1,16 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.PlanDialogue;
+import dev.kubeone.client.follow.PlanPreview;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.manifests.loading.CredentialCheck;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "plan",
@@ -27,11 +25,8 @@ import picocli.CommandLine.ParentCommand;
             "  kubeone-client plan -m kubeone.yaml",
             "  kubeone-client plan -m kubeone.yaml --upgrade -o json"
         })
-final class PlanCommand implements Callable<Integer> {
+final class PlanCommand extends Subcommand {
     private static final String DETAILED = "--detailed-exitcode";
-
-    @ParentCommand
-    private RootCommand root;
 
     @Mixin
     private HostKeysOption hostKeys;
@@ -90,20 +85,20 @@ final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var file = manifest.load(root.console());
+        var file = manifest.load();
         var selected = kind.kind(detailed ? RunKind.APPLY : RunKind.INSTALL);
         if (selected.appliesManifest()) {
             CredentialCheck.requireLongLived(file);
         }
-        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
-        try (var server = root.connect(Purpose.WORK)) {
-            hostKeys.confirm(file.manifest(), server, root.console());
+        file.warnings().forEach(this::warn);
+        try (var server = connect(Purpose.WORK)) {
+            hostKeys.confirm(file.manifest(), server);
             var options = selected.needs(RunKind.Facts.LEAVING_HOSTS)
-                    ? RunOptions.of(new RunKind.ApplyOptions(FixOption.all(), kind.removeHosts))
+                    ? RunOptions.of(new RunKind.ApplyOptions(FixOption.all(), kind.removeHosts, false))
                     : RunOptions.NONE;
-            return new PlanDialogue(selected, output.screen(root).naming(all), diff)
+            return new PlanPreview(selected, output.screen().naming(all), diff)
                     .countingStepsAsDrift(detailed)
-                    .run(manifest.sealed(file, server, root), losses.addTo(options), server);
+                    .run(manifest.sealed(file, server), losses.addTo(options), server);
         }
     }
 

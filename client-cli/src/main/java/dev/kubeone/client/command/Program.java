@@ -32,7 +32,7 @@ public final class Program {
     /** Creates the parser with the commands that the arguments need; without arguments, with all commands. */
     static CommandLine line(Dialect dialect, ConsoleContext console, ServerAccess servers, String... arguments) {
         var root = new RootCommand(dialect, console, servers);
-        var line = new CommandLine(root).setCommandName(dialect.executable());
+        var line = new CommandLine(root, CommandPart.factory(root)).setCommandName(dialect.executable());
         KubeOneCommands.register(line, dialect, arguments);
         line.setOut(new PrintWriter(console.out(), true, UTF_8));
         line.setErr(new PrintWriter(console.err(), true, UTF_8));

@@ -7,11 +7,9 @@ import dev.kubeone.client.server.HostKind;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "proxy",
@@ -21,10 +19,7 @@ import picocli.CommandLine.ParentCommand;
                     + "settings. Needs no Temporal server."
         },
         footer = {"", "Example:", "  kubeone-client proxy -m kubeone.yaml"})
-final class ProxyCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class ProxyCommand extends Subcommand {
     @Mixin
     private ClusterOption manifest;
 
@@ -43,9 +38,8 @@ final class ProxyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var address = ListenAddress.parse("--listen", listen);
-        var console = root.console();
-        var cluster = manifest.read(console).manifest();
-        if (HostKind.of(console) == HostKind.SIMULATED) {
+        var cluster = manifest.read().manifest();
+        if (HostKind.of(console()) == HostKind.SIMULATED) {
             throw new OperatorException(
                     FailureKind.USAGE,
                     "start the proxy",
@@ -54,16 +48,15 @@ final class ProxyCommand implements Callable<Integer> {
                     "unset KUBEONE_HOSTS to use real hosts");
         }
         try (var socket = address.bind();
-                var proxy = new ConnectProxy(cluster.controlPlane().hosts(), console, acceptsNewHostKeys())) {
+                var proxy = new ConnectProxy(cluster.controlPlane().hosts(), console(), acceptsNewHostKeys())) {
             proxy.connect();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> close(proxy)));
             if (!socket.getInetAddress().isLoopbackAddress()) {
-                console.err()
-                        .println("warning: the proxy has no authentication, and other machines can use it to reach"
-                                + " the cluster's network");
+                warn("the proxy has no authentication, and other machines can use it to reach"
+                        + " the cluster's network");
             }
-            console.err().println("The proxy runs until you press Ctrl-C. In another terminal, run:");
-            console.out().println("export HTTPS_PROXY=" + address.url(socket));
+            notice("The proxy runs until you press Ctrl-C. In another terminal, run:");
+            console().out().println("export HTTPS_PROXY=" + address.url(socket));
             HttpListener.serve(socket, proxy);
         }
         return 0;
@@ -71,7 +64,7 @@ final class ProxyCommand implements Callable<Integer> {
 
     /** The variable means the same as on a worker. */
     private boolean acceptsNewHostKeys() {
-        var setting = root.console().environment("KUBEONE_ACCEPT_NEW_HOST_KEYS");
+        var setting = console().environment("KUBEONE_ACCEPT_NEW_HOST_KEYS");
         return setting.isEmpty() ? acceptNewHostKeys : setting.equals("true");
     }
 
@@ -79,9 +72,7 @@ final class ProxyCommand implements Callable<Integer> {
         try {
             proxy.close();
         } catch (IOException cause) {
-            root.console()
-                    .err()
-                    .println("warning: could not remove the temporary SSH configuration: " + cause.getMessage());
+            warn("could not remove the temporary SSH configuration: " + cause.getMessage());
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.ReconcileRounds;
-import dev.kubeone.client.dialogue.RunDialogue;
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.InteractiveRun;
+import dev.kubeone.client.follow.ReconcileRounds;
+import dev.kubeone.client.follow.Screen;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.failure.FailureKind;
@@ -27,11 +27,10 @@ final class ReconcileCommand extends StartRunCommand {
 
     @Option(
             names = "--every",
-            defaultValue = "",
             paramLabel = "DURATION",
             description = "Repeat at this interval until Ctrl-C, printing one line per run. Requires -y. Use this if "
                     + "the server does not support schedules.")
-    private String every;
+    private String every = "";
 
     @Mixin
     private AcceptLossOption losses;
@@ -57,9 +56,9 @@ final class ReconcileCommand extends StartRunCommand {
     }
 
     @Override
-    int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
+    int carryOut(InteractiveRun run, Screen screen, ManifestFile sealed, Server server) {
         return every.isEmpty()
-                ? super.carryOut(dialogue, screen, sealed, server)
+                ? super.carryOut(run, screen, sealed, server)
                 : new ReconcileRounds(screen, server, DurationOptions.round("--every", every), options())
                         .untilInterrupted(sealed);
     }

@@ -16,14 +16,9 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "rehearse",
@@ -34,15 +29,9 @@ import picocli.CommandLine.Spec;
                     + "code that the run would return."
         },
         footer = {"", "Example:", "  kubeone-client rehearse -m kubeone.yaml --upgrade --at 2026-11-28T22:00:00+01:00"})
-final class RehearseCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class RehearseCommand extends Subcommand {
     @Mixin
     private HostKeysOption hostKeys;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private ManifestOption manifest;
@@ -66,11 +55,10 @@ final class RehearseCommand implements Callable<Integer> {
 
     @Option(
             names = "--from",
-            defaultValue = "",
             paramLabel = "VERSION",
             description = "Start from a simulated cluster of this version without contacting real hosts. Default: the "
                     + "observed state if all hosts are reachable, or else the minor version before the manifest's.")
-    private String from;
+    private String from = "";
 
     @Option(
             names = "--at",
@@ -92,14 +80,13 @@ final class RehearseCommand implements Callable<Integer> {
                 .and(new RunKind.UpgradeOptions(approveEach.each()));
         var version = version();
         var startsAtMs = startsAtMs();
-        var file = manifest.load(root.console());
-        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
-        try (var server = root.connect(Purpose.WORK)) {
+        var file = manifest.warned(manifest.load());
+        try (var server = connect(Purpose.WORK)) {
             if (from.isEmpty()) {
-                hostKeys.confirm(file.manifest(), server, root.console());
+                hostKeys.confirm(file.manifest(), server);
             }
-            var screen = output.screen(root);
-            var sealed = manifest.sealed(file, server, root);
+            var screen = output.screen();
+            var sealed = manifest.sealed(file, server);
             var usual = Forecast.by(new Runs(server).earlier(sealed.manifest().name()))
                     .usual();
             var request = new RehearsalRequest(
@@ -109,13 +96,13 @@ final class RehearseCommand implements Callable<Integer> {
                             sealed.files(),
                             false,
                             false,
-                            root.console().who(),
+                            console().who(),
                             options),
                     version,
                     startsAtMs,
                     held,
                     usual.medians());
-            root.console().err().println("Rehearsing. The real hosts will not be changed.");
+            notice("Rehearsing. The real hosts will not be changed.");
             var rehearsal = WorkerRequest.start(
                             server,
                             WorkflowTypes.REHEARSE,
@@ -133,8 +120,7 @@ final class RehearseCommand implements Callable<Integer> {
             return upgrade ? RunKind.UPGRADE : RunKind.INSTALL;
         }
         if (upgrade || !from.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw invalid(
                     "--remove-hosts starts from the observed cluster, so it cannot be combined with --upgrade or --from");
         }
         return RunKind.APPLY;
@@ -142,8 +128,7 @@ final class RehearseCommand implements Callable<Integer> {
 
     private String version() {
         if (!from.isEmpty() && !from.matches("v?1\\.\\d{1,3}\\.\\d{1,3}")) {
-            throw new ParameterException(
-                    spec.commandLine(), "--from must be a version such as 1.33.13, not '" + from + "'");
+            throw invalid("--from must be a version such as 1.33.13, not '" + from + "'");
         }
         return from.replaceFirst("^v", "");
     }
@@ -155,8 +140,7 @@ final class RehearseCommand implements Callable<Integer> {
         try {
             return OffsetDateTime.parse(at).toInstant().toEpochMilli();
         } catch (DateTimeException e) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw invalid(
                     "--at must be a timestamp with a UTC offset, such as " + Instant.ofEpochSecond(1_795_903_200)
                             + ", not '" + at + "'",
                     e);

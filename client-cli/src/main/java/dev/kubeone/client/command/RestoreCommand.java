@@ -3,9 +3,8 @@ package dev.kubeone.client.command;
 import dev.kubeone.client.backup.BackupImport;
 import dev.kubeone.client.backup.ManifestFiles;
 import dev.kubeone.client.backup.SnapshotFile;
-import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.client.dialogue.RunDialogue;
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.InteractiveRun;
+import dev.kubeone.client.follow.Screen;
 import dev.kubeone.client.run.BackupRequests;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ManifestFile;
@@ -39,16 +38,15 @@ import picocli.CommandLine.Parameters;
         })
 final class RestoreCommand extends OneOffCommand {
 
-    @Parameters(arity = "0..1", defaultValue = "", paramLabel = "BACKUP", description = "Backup name, or latest.")
-    private String backup;
+    @Parameters(arity = "0..1", paramLabel = "BACKUP", description = "Backup name, or latest.")
+    private String backup = "";
 
     @Option(
             names = "--file",
-            defaultValue = "",
             paramLabel = "ARCHIVE",
             description =
                     "Archive, or file from etcdctl snapshot save, to restore instead of BACKUP. It is copied into the worker's store first.")
-    private String file;
+    private String file = "";
 
     @Mixin
     private BackupKeyOption key;
@@ -72,18 +70,18 @@ final class RestoreCommand extends OneOffCommand {
     }
 
     @Override
-    ManifestFile load(ManifestOption option, ConsoleContext console) {
+    ManifestFile load(ManifestOption option) {
         if (!file.isEmpty()) {
-            snapshot = SnapshotFile.verified(console.directory().resolve(file));
+            snapshot = SnapshotFile.verified(console().directory().resolve(file));
         }
         if (!file.isEmpty() && snapshot.isEmpty()) {
             ManifestFiles.extractMissing(
-                            key.archive(file, console), console.directory().resolve(option.file()))
-                    .forEach(path -> console.err().println("Extracted " + path + " from " + file));
+                            key.archive(file), console().directory().resolve(option.file()))
+                    .forEach(path -> notice("Extracted " + path + " from " + file));
         }
-        var loaded = super.load(option, console);
+        var loaded = super.load(option);
         if (!file.isEmpty() && snapshot.isEmpty()) {
-            var archived = key.archive(file, console).backup();
+            var archived = key.archive(file).backup();
             if (!archived.cluster().equals(loaded.manifest().name())) {
                 throw new OperatorException(
                         FailureKind.REFUSED_BY_GUARD,
@@ -98,21 +96,20 @@ final class RestoreCommand extends OneOffCommand {
     }
 
     @Override
-    int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
+    int carryOut(InteractiveRun run, Screen screen, ManifestFile sealed, Server server) {
         if (!file.isEmpty()) {
-            root().console().err().println("Importing " + file);
-            var imports = new BackupImport(server, root().console());
+            notice("Importing " + file);
+            var imports = new BackupImport(server, console());
             snapshot.ifPresentOrElse(
-                    found -> imports.run(sealed.manifest().name(), found),
-                    () -> imports.run(key.archive(file, root().console())));
+                    found -> imports.run(sealed.manifest().name(), found), () -> imports.run(key.archive(file)));
         }
         if (Backup.isNameOnHost(backup)) {
-            root().console().err().println("Copying " + backup + " from its host");
+            notice("Copying " + backup + " from its host");
             new BackupRequests(server)
                     .send(BackupRequest.of(
                             BackupRequest.Action.IMPORT_FROM_HOST, sealed.manifest(), backup, List.of()));
         }
-        return super.carryOut(dialogue, screen, sealed, server);
+        return super.carryOut(run, screen, sealed, server);
     }
 
     @Override
@@ -120,8 +117,7 @@ final class RestoreCommand extends OneOffCommand {
         var name = file.isEmpty()
                 ? backup
                 : snapshot.map(SnapshotFile::name)
-                        .orElseGet(() ->
-                                key.archive(file, root().console()).backup().name());
+                        .orElseGet(() -> key.archive(file).backup().name());
         return RunOptions.of(new RunKind.RestoreOptions(name, now()));
     }
 }

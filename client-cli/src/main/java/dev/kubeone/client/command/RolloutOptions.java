@@ -1,8 +1,8 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.client.backup.BackupKeyFile;
-import dev.kubeone.client.dialogue.ReleaseWarnings;
-import dev.kubeone.client.dialogue.RolloutDialogue;
+import dev.kubeone.client.follow.ReleaseWarnings;
+import dev.kubeone.client.follow.RolloutFollower;
 import dev.kubeone.client.run.Rollout;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.model.fleet.FleetRequest;
@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The flags of the commands that start a rollout. */
-final class RolloutOptions {
+final class RolloutOptions extends CommandPart {
     @Mixin
     private FleetOption file;
 
@@ -35,18 +35,18 @@ final class RolloutOptions {
     }
 
     /** @param approval null to only plan */
-    int start(RootCommand root, RunKind kind, RunOptions options, @Nullable Approval approval) {
-        var console = root.console();
-        var loaded = file.load(console);
+    int start(RunKind kind, RunOptions options, @Nullable Approval approval) {
+        var loaded = file.load();
         var fleet = loaded.fleet();
         loaded.clusters().stream()
-                .flatMap(manifest -> ReleaseWarnings.of(kind, manifest, console.clock()).stream())
+                .flatMap(
+                        manifest -> ReleaseWarnings.of(kind, manifest, console().clock()).stream())
                 .distinct()
-                .forEach(warning -> console.err().println("warning: " + warning));
-        try (var server = root.connect(Purpose.WORK)) {
-            loaded.clusters().forEach(manifest -> hostKeys.confirm(manifest, server.at(manifest.site()), console));
+                .forEach(this::warn);
+        try (var server = connect(Purpose.WORK)) {
+            loaded.clusters().forEach(manifest -> hostKeys.confirm(manifest, server.at(manifest.site())));
             var waves = fleet.waves().stream()
-                    .map(wave -> wave.map(member -> loaded.sealed(member, server, root)))
+                    .map(wave -> wave.map(member -> loaded.sealed(member, server)))
                     .toList();
             var request = new FleetRequest(
                     fleet.name(),
@@ -54,15 +54,15 @@ final class RolloutOptions {
                     kind,
                     approval == null
                             ? options
-                            : BackupKeyFile.of(console, "").offeredIn(options, loaded.clusters().stream()),
+                            : BackupKeyFile.of(console(), "").offeredIn(options, loaded.clusters().stream()),
                     approval == null,
                     approval != null && approval.approved,
-                    console.who(),
+                    console().who(),
                     waves);
-            return new RolloutDialogue(
-                            output.screen(root),
+            return new RolloutFollower(
+                            output.screen(),
                             server,
-                            Rollout.start(server, request, root.hints().command()))
+                            Rollout.start(server, request, root().hints().command()))
                     .started(request, approval != null && approval.detach);
         }
     }

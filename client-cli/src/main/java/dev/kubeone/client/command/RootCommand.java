@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -160,6 +161,11 @@ public final class RootCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "missing command");
     }
 
+    CommandLine running() {
+        var commands = spec.commandLine().getParseResult().asCommandLineList();
+        return commands.get(commands.size() - 1);
+    }
+
     Dialect dialect() {
         return dialect;
     }
@@ -188,12 +194,12 @@ public final class RootCommand implements Runnable {
                 .findFirst();
     }
 
-    /** Adds the sudo password to a manifest if the operator wants to be prompted for it. */
-    ManifestFile withSudoPassword(ManifestFile file) {
-        return sudoPassword().map(file::withSudoPassword).orElse(file);
+    /** Adds the sudo password if the operator wants to be prompted for it, and seals the manifest's secrets for the worker. */
+    ManifestFile sealed(ManifestFile file, String workerKey, Server server) {
+        return WorkerKeys.sealed(sudoPassword().map(file::withSudoPassword).orElse(file), workerKey, server, console);
     }
 
-    /** The same for a manifest that the worker has stored. */
+    /** Adds that password to a manifest that the worker has stored. */
     KubeOneCluster withSudoPassword(KubeOneCluster stored, Server server) {
         return sudoPassword()
                 .map(typed -> WorkerKeys.sealer(stored, "", server, console).apply(typed.getBytes(UTF_8)))

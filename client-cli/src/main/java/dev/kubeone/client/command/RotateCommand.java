@@ -32,10 +32,9 @@ final class RotateCommand extends OneOffCommand {
 
     @Option(
             names = "--to",
-            defaultValue = "",
             paramLabel = "PHASE",
             description = "Run all phases up to trust, switch or drop. Default: the next phase.")
-    private String to;
+    private String to = "";
 
     @Option(names = "--rollback", description = "Return to the old credential and remove the new one.")
     private boolean rollback;

@@ -1,19 +1,19 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.ScheduleDialogue;
+import dev.kubeone.client.run.ScheduleView;
+import dev.kubeone.client.run.Schedules;
 import dev.kubeone.client.server.Purpose;
+import dev.kubeone.client.text.ScheduleText;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
-import java.util.function.ToIntBiFunction;
-import java.util.function.ToIntFunction;
+import io.temporal.client.schedules.ScheduleHandle;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "schedule",
@@ -24,19 +24,7 @@ import picocli.CommandLine.Spec;
                     + "same cluster."
         },
         footer = {"", "Example:", "  kubeone-client schedule create -m kubeone.yaml --every 10m --fix labels,addons"})
-final class ScheduleCommand implements Runnable {
-    @ParentCommand
-    private RootCommand root;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(
-                spec.commandLine(),
-                "missing subcommand: expected one of create, update, list, describe, pause, resume, trigger, delete");
-    }
+final class ScheduleCommand extends GroupCommand {
 
     @Command(
             name = "create",
@@ -63,7 +51,10 @@ final class ScheduleCommand implements Runnable {
                 hostKeys,
                 fix,
                 output,
-                (dialogue, run) -> dialogue.create(run.with(patch.addTo(run.options())), when));
+                (schedules, run) -> schedules.create(
+                        run.with(patch.addTo(run.options())),
+                        when,
+                        console().clock().instant()));
     }
 
     @Command(
@@ -87,11 +78,12 @@ final class ScheduleCommand implements Runnable {
                 hostKeys,
                 fix,
                 output,
-                (dialogue, run) -> dialogue.update(
+                (schedules, run) -> schedules.update(
                         run,
                         stored -> patch.addTo(
                                 fix.given() ? stored.withFix(run.options().fix()) : stored),
-                        when));
+                        when,
+                        console().clock().instant()));
     }
 
     private int withManifest(
@@ -99,22 +91,21 @@ final class ScheduleCommand implements Runnable {
             HostKeysOption hostKeys,
             FixOption fix,
             OutputOption output,
-            ToIntBiFunction<ScheduleDialogue, RunRequest> action) {
-        root.refuseSudoPrompt();
+            BiFunction<Schedules, RunRequest, ScheduleView> action) {
+        root().refuseSudoPrompt();
         var kinds = fix.kinds("none");
-        var file = manifest.load(root.console());
-        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
-        try (var server = root.connect(Purpose.WORK)) {
-            hostKeys.confirm(file.manifest(), server, root.console());
-            var sealed = manifest.sealed(file, server, root);
+        var file = manifest.warned(manifest.load());
+        try (var server = connect(Purpose.WORK)) {
+            hostKeys.confirm(file.manifest(), server);
+            var sealed = manifest.sealed(file, server);
             var run = new RunRequest(
                     sealed.manifest(),
                     sealed.files(),
                     true,
                     false,
-                    "schedule of " + root.console().who(),
+                    "schedule of " + console().who(),
                     RunOptions.NONE.withFix(kinds));
-            return action.applyAsInt(new ScheduleDialogue(output.screen(root), server), run);
+            return show(output, action.apply(new Schedules(server), run));
         }
     }
 
@@ -123,18 +114,18 @@ final class ScheduleCommand implements Runnable {
             description = "List the schedules of all clusters.",
             footer = {"", "Example:", "  kubeone-client schedule list"})
     int list(@Mixin OutputOption output) {
-        return with(output, ScheduleDialogue::list);
+        try (var server = connect(Purpose.LOOK)) {
+            var views = new Schedules(server).list();
+            return output.answer(views, views.isEmpty() ? List.of("No schedules found.") : ScheduleText.table(views));
+        }
     }
 
     @Command(
             name = "describe",
             description = "Show a schedule and its most recent result.",
             footer = {"", "Example:", "  kubeone-client schedule describe prod"})
-    int describe(
-            @Mixin OutputOption output,
-            @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
-        var name = ClusterName.checked(cluster);
-        return with(output, dialogue -> dialogue.show(name));
+    int describe(@Mixin OutputOption output, @Mixin Name cluster) {
+        return change(cluster, output, schedule -> {}, "");
     }
 
     @Command(
@@ -143,57 +134,73 @@ final class ScheduleCommand implements Runnable {
             footer = {"", "Example:", "  kubeone-client schedule pause prod --reason 'planned maintenance'"})
     int pause(
             @Mixin OutputOption output,
-            @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster,
+            @Mixin Name cluster,
             @Option(
                             names = "--reason",
                             defaultValue = "",
                             paramLabel = "TEXT",
                             description = "Reason to record in the schedule.")
                     String reason) {
-        var name = ClusterName.checked(cluster);
-        return with(output, dialogue -> dialogue.pause(name, note("paused", reason)));
+        return change(cluster, output, schedule -> schedule.pause(note("paused", reason)), "");
     }
 
     @Command(
             name = "resume",
             description = "Resume a paused schedule.",
             footer = {"", "Example:", "  kubeone-client schedule resume prod"})
-    int resume(
-            @Mixin OutputOption output,
-            @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
-        var name = ClusterName.checked(cluster);
-        return with(output, dialogue -> dialogue.resume(name, note("resumed", "")));
+    int resume(@Mixin OutputOption output, @Mixin Name cluster) {
+        return change(cluster, output, schedule -> schedule.unpause(note("resumed", "")), "");
     }
 
     @Command(
             name = "trigger",
             description = "Trigger a schedule immediately.",
             footer = {"", "Example:", "  kubeone-client schedule trigger prod"})
-    int trigger(
-            @Mixin OutputOption output,
-            @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
-        var name = ClusterName.checked(cluster);
-        return with(output, dialogue -> dialogue.trigger(name));
+    int trigger(@Mixin OutputOption output, @Mixin Name cluster) {
+        return change(
+                cluster,
+                output,
+                ScheduleHandle::trigger,
+                "Schedule triggered. To watch the run: kubeone-client watch " + cluster.name);
     }
 
     @Command(
             name = "delete",
             description = {"Delete a schedule.", "A run in progress continues."},
             footer = {"", "Example:", "  kubeone-client schedule delete prod"})
-    int delete(
-            @Mixin OutputOption output,
-            @Parameters(paramLabel = "CLUSTER", description = "Cluster name.") String cluster) {
-        var name = ClusterName.checked(cluster);
-        return with(output, dialogue -> dialogue.delete(name));
+    int delete(@Mixin OutputOption output, @Mixin Name cluster) {
+        return change(
+                cluster,
+                output,
+                ScheduleHandle::delete,
+                "Deleted the schedule of " + cluster.name + ". If a scheduled run is in progress, it continues.");
     }
 
     private String note(String what, String reason) {
-        return what + " by " + root.console().who() + (reason.isEmpty() ? "" : ": " + reason);
+        return what + " by " + console().who() + (reason.isEmpty() ? "" : ": " + reason);
     }
 
-    private int with(OutputOption output, ToIntFunction<ScheduleDialogue> action) {
-        try (var server = root.connect(Purpose.LOOK)) {
-            return action.applyAsInt(new ScheduleDialogue(output.screen(root), server));
+    /** @param done what to print afterward, or "" for the schedule */
+    private int change(Name cluster, OutputOption output, Consumer<ScheduleHandle> change, String done) {
+        var name = ClusterName.checked(cluster.name);
+        try (var server = connect(Purpose.LOOK)) {
+            var schedules = new Schedules(server);
+            schedules.with(name, change);
+            if (done.isEmpty()) {
+                return show(output, schedules.describe(name));
+            }
+            output.screen().say(done);
+            return 0;
         }
+    }
+
+    private int show(OutputOption output, ScheduleView view) {
+        return output.answer(
+                view, new ScheduleText(root().ink(), console().clock().millis()).lines(view));
+    }
+
+    static final class Name {
+        @Parameters(paramLabel = "CLUSTER", description = "Cluster name.")
+        private String name;
     }
 }

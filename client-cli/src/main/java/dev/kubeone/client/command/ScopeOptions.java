@@ -1,12 +1,11 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.compat.Dialect;
 import dev.kubeone.model.messages.RunScope;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** KubeOne's flags that limit or extend what a run changes. */
-final class ScopeOptions {
+final class ScopeOptions extends CommandPart {
     @Option(
             names = "--upgrade-machine-deployments",
             description = "With kubeone, upgrade the kubelet of all MachineDeployments. kubeone-client applies the "
@@ -31,8 +30,8 @@ final class ScopeOptions {
     @Option(names = "--prune-images", hidden = true)
     private boolean pruneImages;
 
-    RunScope scope(Dialect dialect) {
-        var kubeOne = dialect == Dialect.KUBEONE;
+    RunScope scope() {
+        var kubeOne = isKubeOne();
         return new RunScope(
                 kubeOne || !upgradeMachines.orElse(true),
                 kubeOne && upgradeMachines.orElse(false),
@@ -46,7 +45,7 @@ final class ScopeOptions {
     }
 
     /** Rejects the flags that this version lacks, and explains those that it does not need. */
-    void check(RootCommand root) {
+    void check() {
         if (pruneImages) {
             throw Unsupported.of(
                     "prune images",
@@ -54,15 +53,11 @@ final class ScopeOptions {
                     "omit the flag, and afterward run sudo crictl rmi --prune on each host (package cri-tools)");
         }
         if (forceUpgrade) {
-            root.console()
-                    .err()
-                    .println("warning: --force-upgrade is not needed: changed settings are applied at any version, "
-                            + "and certificates are renewed 30 days before they expire");
+            warn("--force-upgrade is not needed: changed settings are applied at any version, "
+                    + "and certificates are renewed 30 days before they expire");
         }
         if (forceInstall) {
-            root.console()
-                    .err()
-                    .println("warning: --force-install is not needed: packages are set to the manifest's versions");
+            warn("--force-install is not needed: packages are set to the manifest's versions");
         }
     }
 }

@@ -1,29 +1,29 @@
 package dev.kubeone.client.command;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 @Command(
         name = "set",
         description = {"Change a setting of a run in progress.", "The change takes effect at the next safe point."},
-        footer = {"", "Example:", "  kubeone-client set max-unavailable prod 3"},
-        subcommands = SetMaxUnavailableCommand.class)
-final class SetCommand implements Runnable {
-    @ParentCommand
-    private RootCommand root;
+        footer = {"", "Example:", "  kubeone-client set max-unavailable prod 3"})
+final class SetCommand extends GroupCommand {
 
-    @Spec
-    private CommandSpec spec;
-
-    RootCommand root() {
-        return root;
-    }
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: expected max-unavailable");
+    @Command(
+            name = "max-unavailable",
+            description = {
+                "Set how many worker nodes per group are upgraded in parallel.",
+                "The change takes effect with the next batch."
+            },
+            footer = {"", "Example:", "  kubeone-client set max-unavailable prod 25%%"})
+    int maxUnavailable(
+            @Mixin DecisionOptions decision,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "N|P%%",
+                            description = "Number of hosts, or a percentage of each group.")
+                    String limit) {
+        return decision.setMaxUnavailable(limit);
     }
 }

@@ -1,7 +1,6 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.Screen;
-import dev.kubeone.client.dialogue.UnsignedRequest;
+import dev.kubeone.client.follow.UnsignedRequest;
 import dev.kubeone.client.run.RunDescription;
 import dev.kubeone.client.run.Schedules;
 import dev.kubeone.client.run.UnsignedRuns;
@@ -13,14 +12,12 @@ import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.workflows.schedules.StoredSchedule;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Signs schedules and open runs that have no valid signature. */
 @Command(
@@ -33,17 +30,13 @@ import picocli.CommandLine.ParentCommand;
                     + "worker rejects your key for a run."
         },
         footer = {"", "Example:", "  kubeone-client sign --dry-run --show-manifest"})
-final class SignCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class SignCommand extends Subcommand {
     @Parameters(
             index = "0",
             arity = "0..1",
-            defaultValue = "",
             paramLabel = "CLUSTER",
             description = "Sign only this cluster's schedule and run.")
-    private String cluster;
+    private String cluster = "";
 
     @Option(
             names = {"-y", "--auto-approve"},
@@ -62,11 +55,10 @@ final class SignCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var name = cluster.isEmpty() ? "" : ClusterName.checked(cluster);
-        try (var server = root.connect(Purpose.LOOK)) {
+        try (var server = connect(Purpose.LOOK)) {
             var candidates = candidates(name, new UnsignedRuns(server), new Schedules(server));
             if (dryRun) {
-                screen().answer(requests(candidates), lines(candidates));
-                return 0;
+                return output.answer(requests(candidates), lines(candidates));
             }
             return sign(candidates);
         }
@@ -76,19 +68,19 @@ final class SignCommand implements Callable<Integer> {
     private record Candidate(UnsignedRequest request, Supplier<String> sign) {}
 
     private int sign(List<Candidate> candidates) {
-        screen().say(lines(candidates));
+        output.screen().say(lines(candidates));
         if (!candidates.isEmpty() && !approved && !confirmed()) {
-            screen().say("Nothing was signed.");
+            output.screen().say("Nothing was signed.");
             return FailureKind.CANCELLED.exitCode();
         }
-        candidates.forEach(each -> screen().say(each.request().cluster() + ": "
-                + each.request().kind() + ": " + each.sign().get()));
-        screen().answer(requests(candidates), List.of());
-        return 0;
+        candidates.forEach(each -> output.screen()
+                .say(each.request().cluster() + ": " + each.request().kind() + ": "
+                        + each.sign().get()));
+        return output.answer(requests(candidates), List.of());
     }
 
     private boolean confirmed() {
-        if (!root.console().inputIsTerminal()) {
+        if (!console().inputIsTerminal()) {
             throw new OperatorException(
                     FailureKind.USAGE,
                     "confirm signing",
@@ -96,7 +88,7 @@ final class SignCommand implements Callable<Integer> {
                     "standard input is not a terminal, so nothing was signed",
                     "review the list above, then add -y");
         }
-        return Question.confirmed(root.console(), "Sign these with your key? Only 'yes' is accepted: ", "yes");
+        return Question.confirmed(console(), "Sign these with your key? Only 'yes' is accepted: ", "yes");
     }
 
     /**
@@ -116,7 +108,7 @@ final class SignCommand implements Callable<Integer> {
         var verb = start.type().replace("Workflow", "").toLowerCase(Locale.ROOT);
         return new Candidate(
                 UnsignedRequest.of("run", verb + (request.autoApprove() ? " -y" : ""), request, run.startedAtMs()),
-                () -> runs.sign(run, root.console().who()).message());
+                () -> runs.sign(run, console().who()).message());
     }
 
     private Candidate candidate(Schedules schedules, StoredSchedule schedule) {
@@ -144,9 +136,5 @@ final class SignCommand implements Callable<Integer> {
                 : requests(candidates).stream()
                         .flatMap(request -> request.lines(showManifest).stream())
                         .toList();
-    }
-
-    private Screen screen() {
-        return output.screen(root);
     }
 }

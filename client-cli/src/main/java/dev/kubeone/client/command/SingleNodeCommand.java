@@ -1,11 +1,9 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
-import dev.kubeone.client.compat.Dialect;
-import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.OwnAddress;
-import dev.kubeone.client.dialogue.RunDialogue;
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.InteractiveRun;
+import dev.kubeone.client.follow.Screen;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.manifests.loading.ManifestSource;
@@ -35,24 +33,21 @@ final class SingleNodeCommand extends ConvergeCommand {
 
     @Option(
             names = "--kubernetes-version",
-            defaultValue = "",
             paramLabel = "VERSION",
             description = "Kubernetes version if there is no manifest. Default: the same as for init.")
-    private String version;
+    private String version = "";
 
     @Option(
             names = {"--apiendpoint", "--api-endpoint"},
-            defaultValue = "",
             paramLabel = "HOST",
             description = "Host name or address of the Kubernetes API. Default: the manifest's, or the node's address.")
-    private String apiEndpoint;
+    private String apiEndpoint = "";
 
     @Option(
             names = "--node-address",
-            defaultValue = "",
             paramLabel = "IP",
             description = "IP address of this machine. Default: that of the interface with the default route.")
-    private String address;
+    private String address = "";
 
     @Mixin
     private FixOption fix;
@@ -73,8 +68,7 @@ final class SingleNodeCommand extends ConvergeCommand {
     RunOptions options() {
         return reset
                 ? RunOptions.NONE
-                : super.options()
-                        .and(new RunKind.ApplyOptions(fix.kinds("all"), false, root().dialect() == Dialect.KUBEONE));
+                : super.options().and(new RunKind.ApplyOptions(fix.kinds("all"), false, isKubeOne()));
     }
 
     @Override
@@ -91,24 +85,24 @@ final class SingleNodeCommand extends ConvergeCommand {
     }
 
     @Override
-    ManifestFile load(ManifestOption manifest, ConsoleContext console) {
+    ManifestFile load(ManifestOption manifest) {
         var node = new SingleNode(address.isEmpty() ? OwnAddress.find() : address, apiEndpoint);
-        var credentials = manifest.credentials(console);
+        var credentials = manifest.credentials();
         var file = manifest.file();
         var source = new SingleNodeManifest(
-                ManifestSource.of(file, console.directory()).with(credentials), node);
-        if (file.equals(DEFAULT_FILE) && !Files.exists(console.directory().resolve(file))) {
+                ManifestSource.of(file, console().directory()).with(credentials), node);
+        if (file.equals(DEFAULT_FILE) && !Files.exists(console().directory().resolve(file))) {
             return source.generate(
                     version.isEmpty() ? KubernetesReleases.bundled().defaultVersion() : version);
         }
         if (!version.isEmpty()) {
-            console.err().println("warning: --kubernetes-version is ignored because " + file + " exists");
+            warn("--kubernetes-version is ignored because " + file + " exists");
         }
-        return source.load().withCredentials(credentials, console.caller());
+        return source.load().withCredentials(credentials, console().caller());
     }
 
     @Override
-    int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
+    int carryOut(InteractiveRun run, Screen screen, ManifestFile sealed, Server server) {
         if (!server.local()) {
             throw new OperatorException(
                     FailureKind.USAGE,
@@ -117,7 +111,7 @@ final class SingleNodeCommand extends ConvergeCommand {
                     "a Temporal server is configured, and its workers do not run commands on this machine",
                     "use local mode: unset TEMPORAL_ADDRESS and TEMPORAL_PROFILE, and omit --address and --profile");
         }
-        return super.carryOut(dialogue, screen, sealed, server);
+        return super.carryOut(run, screen, sealed, server);
     }
 
     private static OperatorException usage(String flag, String why, String next) {

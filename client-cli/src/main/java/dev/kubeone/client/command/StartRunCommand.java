@@ -1,28 +1,20 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.compat.Dialect;
-import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.client.dialogue.ReleaseWarnings;
-import dev.kubeone.client.dialogue.RunDialogue;
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.InteractiveRun;
+import dev.kubeone.client.follow.ReleaseWarnings;
+import dev.kubeone.client.follow.Screen;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.CredentialCheck;
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Base class for commands that start a run. */
-abstract class StartRunCommand implements Callable<Integer> {
+abstract class StartRunCommand extends Subcommand {
     private final RunKind kind;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private HostKeysOption hostKeys;
@@ -58,8 +50,8 @@ abstract class StartRunCommand implements Callable<Integer> {
         return RunOptions.NONE;
     }
 
-    ManifestFile load(ManifestOption option, ConsoleContext console) {
-        return option.load(console);
+    ManifestFile load(ManifestOption option) {
+        return option.load();
     }
 
     /** Rejects invalid flag combinations before the server is contacted. */
@@ -67,37 +59,31 @@ abstract class StartRunCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        var root = root();
-        var screen = timings.applyTo(output.screen(root));
+        var screen = output.screen().withTimings(timings.enabled());
         check();
-        var file = load(manifest, root.console());
+        var file = load(manifest);
         if (kind().appliesManifest()) {
             CredentialCheck.requireLongLived(file);
         }
-        file.warnings().forEach(warning -> root.console().err().println("warning: " + warning));
-        ReleaseWarnings.of(kind(), file.manifest(), root.console().clock())
-                .forEach(warning -> root.console().err().println("warning: " + warning));
-        var dialogue = new RunDialogue(kind(), screen, approved(), detach, options());
-        if (root.dialect() == Dialect.KUBEONE && !kind().isOneOff()) {
-            dialogue.acceptYes();
+        file.warnings().forEach(this::warn);
+        ReleaseWarnings.of(kind(), file.manifest(), console().clock()).forEach(this::warn);
+        var run = new InteractiveRun(kind(), screen, approved(), detach, options());
+        if (isKubeOne() && !kind().isOneOff()) {
+            run.acceptYes();
         }
-        try (var server = root.connect(Purpose.WORK)) {
-            hostKeys.confirm(file.manifest(), server, root.console());
+        try (var server = connect(Purpose.WORK)) {
+            hostKeys.confirm(file.manifest(), server);
             return carryOut(
-                    dialogue,
+                    run,
                     screen,
-                    manifest.sealed(file, server, root),
+                    manifest.sealed(file, server),
                     server.at(file.manifest().site()));
         }
     }
 
     /** Executes the run after connecting to the server and returns the exit code. */
-    int carryOut(RunDialogue dialogue, Screen screen, ManifestFile sealed, Server server) {
-        return dialogue.run(sealed, server);
-    }
-
-    RootCommand root() {
-        return (RootCommand) spec.root().userObject();
+    int carryOut(InteractiveRun run, Screen screen, ManifestFile sealed, Server server) {
+        return run.run(sealed, server);
     }
 
     boolean detaches() {

@@ -51,7 +51,7 @@ final class StartUpgradeCommand extends StartRunCommand {
         var options = hosts.addTo(losses.addTo(RunOptions.of(new RunKind.UpgradeOptions(approveEach.each()))));
         return patch
                 ? options.and(new RunKind.PatchOptions(
-                        true, securityOnly, root().console().clock().millis()))
+                        true, securityOnly, console().clock().millis()))
                 : options;
     }
 }

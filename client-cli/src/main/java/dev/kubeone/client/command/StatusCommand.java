@@ -1,8 +1,8 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.ExitCodes;
-import dev.kubeone.client.dialogue.RunDocument;
-import dev.kubeone.client.dialogue.Screen;
+import dev.kubeone.client.follow.ExitCodes;
+import dev.kubeone.client.follow.RunDocument;
+import dev.kubeone.client.follow.Screen;
 import dev.kubeone.client.run.RunCatalogue;
 import dev.kubeone.client.run.RunDescription;
 import dev.kubeone.client.run.RunSnapshot;
@@ -24,12 +24,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "status",
@@ -40,10 +38,7 @@ import picocli.CommandLine.ParentCommand;
                     + "Exits with 10 if any is unhealthy, or else with 14 if any could not be checked."
         },
         footer = {"", "Examples:", "  kubeone-client status prod", "  kubeone-client status -m kubeone.yaml"})
-final class StatusCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class StatusCommand extends Subcommand {
     @Mixin
     private ClusterOption manifest;
 
@@ -59,10 +54,9 @@ final class StatusCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             arity = "0..1",
-            defaultValue = "",
             paramLabel = "CLUSTER",
             description = "Cluster name. Default: all clusters.")
-    private String cluster;
+    private String cluster = "";
 
     @Override
     public Integer call() {
@@ -72,26 +66,23 @@ final class StatusCommand implements Callable<Integer> {
             return health(screen());
         }
 
-        try (var server = root.connect(Purpose.LOOK)) {
+        try (var server = connect(Purpose.LOOK)) {
             return name.isEmpty() ? all(server) : one(name, server);
         }
     }
 
     private int health(Screen screen) {
-        var loaded = manifest.read(root.console());
-        try (var server = root.connect(Purpose.WORK)) {
-            var sent = ClusterOption.reaching(loaded, server, root);
-            hostKeys.confirm(sent, server, root.console());
+        return manifest.reach("", hostKeys, (sent, server) -> {
             var health = WorkerRequest.start(
                             server, WorkflowTypes.HEALTH, "check health", sent.name(), new HealthRequest(sent))
                     .result(ClusterHealth.class);
             screen.answer(health, new HealthText(health, screen.nowMs(), screen.all()).lines(screen.ink()));
             return ExitCodes.of(health.health());
-        }
+        });
     }
 
     private Screen screen() {
-        return output.screen(root).naming(all);
+        return output.screen().naming(all);
     }
 
     /** Returns 14 if no worker responds, because only the server's part of the status is then known. */

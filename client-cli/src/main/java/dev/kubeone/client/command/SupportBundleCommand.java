@@ -17,11 +17,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "support-bundle",
@@ -31,12 +29,9 @@ import picocli.CommandLine.ParentCommand;
                     + "logs, with secrets redacted. What cannot be collected is listed, and is not an error."
         },
         footer = {"", "Example:", "  kubeone-client support-bundle -m kubeone.yaml"})
-final class SupportBundleCommand implements Callable<Integer> {
+final class SupportBundleCommand extends Subcommand {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-
-    @ParentCommand
-    private RootCommand root;
 
     @Mixin
     private ManifestOption manifest;
@@ -49,17 +44,15 @@ final class SupportBundleCommand implements Callable<Integer> {
 
     @Option(
             names = "--file",
-            defaultValue = "",
             paramLabel = "FILE",
             description = "Path of the archive. Default: CLUSTER-support-TIME.zip.")
-    private String file;
+    private String file = "";
 
     @Option(
             names = "--run",
-            defaultValue = "",
             paramLabel = "ID",
             description = "Run to include, as listed by history. Default: the latest.")
-    private String run;
+    private String run = "";
 
     @Option(
             names = "--hosts",
@@ -73,22 +66,27 @@ final class SupportBundleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var console = root.console();
-        var screen = output.screen(root);
-        var loaded = manifest.load(console);
+        var screen = output.screen();
+        var loaded = manifest.load();
         var selected = selected(loaded.manifest());
         var name = file.isEmpty()
                 ? loaded.manifest().name() + "-support-"
-                        + TIME.format(console.clock().instant()) + ".zip"
+                        + TIME.format(console().clock().instant()) + ".zip"
                 : file;
-        try (var server = root.connect(Purpose.WORK)) {
-            hostKeys.confirm(loaded.manifest(), server, console);
-            var sealed = manifest.sealed(loaded, server, root);
+        try (var server = connect(Purpose.WORK)) {
+            hostKeys.confirm(loaded.manifest(), server);
+            var sealed = manifest.sealed(loaded, server);
             var bundle = new SupportBundle(
                     server,
-                    new RunRequest(sealed.manifest(), sealed.files(), false, true, console.who(), RunOptions.NONE));
+                    new RunRequest(
+                            sealed.manifest(),
+                            sealed.files(),
+                            false,
+                            true,
+                            console().who(),
+                            RunOptions.NONE));
             var files = BundleArchive.write(
-                    console.directory().resolve(name),
+                    console().directory().resolve(name),
                     () -> bundle.collect(run, selected)
                             .and(SupportFiles.of("version.txt", ProductVersion.text() + "\n")));
             screen.answer(

@@ -1,6 +1,5 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.Screen;
 import picocli.CommandLine.Option;
 
 /** The {@code --timings} flag of the commands that follow a run until it finishes. */
@@ -8,7 +7,7 @@ final class TimingsOption {
     @Option(names = "--timings", description = "Print the duration of each stage and step when the run finishes.")
     private boolean timings;
 
-    Screen applyTo(Screen screen) {
-        return screen.withTimings(timings);
+    boolean enabled() {
+        return timings;
     }
 }

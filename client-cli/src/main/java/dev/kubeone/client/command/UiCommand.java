@@ -10,13 +10,11 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.contract.Names;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "ui",
@@ -25,17 +23,13 @@ import picocli.CommandLine.ParentCommand;
             "Prints the address, and opens it on a desktop. Without a cluster name or a manifest, shows all workflows."
         },
         footer = {"", "Example:", "  kubeone-client ui prod"})
-final class UiCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class UiCommand extends Subcommand {
     @Parameters(
             index = "0",
             arity = "0..1",
-            defaultValue = "",
             paramLabel = "CLUSTER",
             description = "Cluster name. Default: the name in the manifest.")
-    private String cluster;
+    private String cluster = "";
 
     @Mixin
     private ClusterOption manifest;
@@ -54,7 +48,7 @@ final class UiCommand implements Callable<Integer> {
         var address = port == null ? null : ListenAddress.parse("--port", "127.0.0.1:" + port);
         var name = name();
         String page;
-        try (var server = root.connect(Purpose.LOOK)) {
+        try (var server = connect(Purpose.LOOK)) {
             page = page(server, name);
         }
 
@@ -63,11 +57,8 @@ final class UiCommand implements Callable<Integer> {
 
     private String name() {
         var name = manifest.name(cluster);
-        var hasManifest =
-                manifest.given() || Files.exists(root.console().directory().resolve(ClusterOption.DEFAULT));
-        return name.isEmpty() && hasManifest
-                ? manifest.read(root.console()).manifest().name()
-                : name;
+        var hasManifest = manifest.given() || Files.exists(console().directory().resolve(ClusterOption.DEFAULT));
+        return name.isEmpty() && hasManifest ? manifest.read().manifest().name() : name;
     }
 
     /**
@@ -89,9 +80,9 @@ final class UiCommand implements Callable<Integer> {
     }
 
     private int show(String page) {
-        root.console().out().println(page);
+        console().out().println(page);
         if (!noBrowser) {
-            Browser.open(page, root.console());
+            Browser.open(page, console());
         }
         return 0;
     }
@@ -99,7 +90,7 @@ final class UiCommand implements Callable<Integer> {
     /** Also redirects requests from a local address to the page, until the process is interrupted. */
     private int redirect(String page, ListenAddress address) throws IOException {
         try (var socket = address.bind()) {
-            root.console().err().println(address.url(socket) + " redirects to the Web UI until you press Ctrl-C.");
+            notice(address.url(socket) + " redirects to the Web UI until you press Ctrl-C.");
             show(page);
             HttpListener.serve(
                     socket, (request, client) -> HttpListener.respond(client, "302 Found", page, "Location: " + page));

@@ -1,8 +1,7 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.Screen;
 import dev.kubeone.manifests.gaps.Gaps;
-import dev.kubeone.manifests.reading.Problem;
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.manifests.reading.ReadResult;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.manifest.MissingPodNetwork;
@@ -10,19 +9,14 @@ import dev.kubeone.model.manifest.ReleaseSupport;
 import dev.kubeone.model.plan.Count;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "validate",
         description = {"Validate a manifest and report all errors.", "Does not contact any server or host."},
         footer = {"", "Example:", "  kubeone-client validate -m kubeone.yaml"})
-final class ValidateCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class ValidateCommand extends Subcommand {
     @Mixin
     private ManifestOption manifest;
 
@@ -32,16 +26,16 @@ final class ValidateCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var file = manifest.file();
-        var reading = manifest.source(root.console()).read();
+        var reading = manifest.source().read();
         var good = reading.problems().isEmpty();
 
         var document = new ValidationDocument(file, good, reading.problems(), warnings(file, reading));
-        screen().answer(document, lines(document));
+        output.screen().answer(document, lines(document));
         return good ? 0 : FailureKind.MANIFEST.exitCode();
     }
 
     /** The JSON and YAML form of the result. */
-    record ValidationDocument(String file, boolean valid, List<Problem> problems, List<String> warnings) {
+    record ValidationDocument(String file, boolean valid, List<ManifestProblem> problems, List<String> warnings) {
         ValidationDocument {
             problems = List.copyOf(problems);
             warnings = List.copyOf(warnings);
@@ -54,7 +48,7 @@ final class ValidateCommand implements Callable<Integer> {
         if (reading.good()) {
             Gaps.askedBy(reading.manifest()).forEach(gap -> warnings.add(file + ": " + gap.sentence()));
             MissingPodNetwork.warning(reading.manifest()).ifPresent(warning -> warnings.add(file + ": " + warning));
-            ReleaseSupport.warnings(reading.manifest(), root.console().clock())
+            ReleaseSupport.warnings(reading.manifest(), console().clock())
                     .forEach(warning -> warnings.add(file + ": " + warning));
         }
         return warnings;
@@ -62,20 +56,16 @@ final class ValidateCommand implements Callable<Integer> {
 
     private List<String> lines(ValidationDocument document) {
         var lines = new ArrayList<String>();
-        document.problems().forEach(problem -> lines.add(screen().ink().bad("problem: ") + problem.text()));
+        document.problems().forEach(problem -> lines.add(output.screen().ink().bad("problem: ") + problem.text()));
         if (document.problems().stream().anyMatch(problem -> problem.text().endsWith("got \"KubeOneFleet\""))) {
             lines.add("To check a fleet file, run: kubeone-client fleet validate -f FILE");
         }
-        document.warnings().forEach(warning -> lines.add(screen().ink().attention("warning: ") + warning));
+        document.warnings().forEach(warning -> lines.add(output.screen().ink().attention("warning: ") + warning));
         lines.add(
                 document.valid()
                         ? document.file() + " is valid"
                         : document.file() + " has "
                                 + Count.of(document.problems().size(), "problem"));
         return lines;
-    }
-
-    private Screen screen() {
-        return output.screen(root);
     }
 }

@@ -2,19 +2,14 @@ package dev.kubeone.client.command;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "version",
         description = {"Print the client version.", "Does not contact a server."},
         footer = {"", "Example:", "  kubeone-client version -o json"})
-final class VersionCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class VersionCommand extends Subcommand {
     @Mixin
     private OutputOption output;
 
@@ -24,7 +19,6 @@ final class VersionCommand implements Callable<Integer> {
         facts.put("version", ProductVersion.text());
         facts.put("java", Runtime.version().toString());
         var line = RootCommand.NAME + " " + facts.get("version") + " (Java " + facts.get("java") + ")";
-        output.screen(root).answer(facts, List.of(line));
-        return 0;
+        return output.answer(facts, List.of(line));
     }
 }

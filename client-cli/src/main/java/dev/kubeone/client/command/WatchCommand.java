@@ -1,14 +1,12 @@
 package dev.kubeone.client.command;
 
-import dev.kubeone.client.dialogue.RunFollower;
+import dev.kubeone.client.follow.RunFollower;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.text.NextActions;
 import dev.kubeone.client.watch.Detach;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "watch",
@@ -17,10 +15,7 @@ import picocli.CommandLine.ParentCommand;
             "On a terminal, each host has a line that updates in place. Otherwise, progress lines are " + "appended."
         },
         footer = {"", "Example:", "  kubeone-client watch prod"})
-final class WatchCommand implements Callable<Integer> {
-    @ParentCommand
-    private RootCommand root;
-
+final class WatchCommand extends Subcommand {
     @Mixin
     private ClusterArgument cluster;
 
@@ -33,8 +28,8 @@ final class WatchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var name = cluster.name();
-        try (var server = root.connect(Purpose.LOOK)) {
-            var screen = timings.applyTo(output.screen(root));
+        try (var server = connect(Purpose.LOOK)) {
+            var screen = output.screen().withTimings(timings.enabled());
             var runs = new Runs(server);
             var reference = runs.find(name, "");
             var run = runs.run(reference);
@@ -42,7 +37,7 @@ final class WatchCommand implements Callable<Integer> {
             server.link(reference.workflowId(), reference.runId()).ifPresent(link -> screen.say("Web UI: " + link));
             return Detach.possibleDuring(
                     screen.hints().complete(NextActions.comeBack(name)),
-                    root.console().err(),
+                    console().err(),
                     () -> follow.report(reference, name, follow.toTheEnd(status -> false)));
         }
     }

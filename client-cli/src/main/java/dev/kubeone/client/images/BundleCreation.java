@@ -10,7 +10,6 @@ import dev.kubeone.manifests.bundle.BundleLayout;
 import dev.kubeone.manifests.bundle.BundleOrder;
 import dev.kubeone.manifests.images.ClusterImages;
 import dev.kubeone.manifests.loading.ManifestFile;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -66,12 +65,11 @@ public record BundleCreation(ConsoleContext console, ManifestFile file, PackageS
             return digest;
         } catch (IOException e) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.RUNTIME,
-                            "write the bundle",
-                            output.toString(),
-                            FileFault.why(e),
-                            "check the path, and that its disk has room for twice the bundle; then run the command again to resume"),
+                    FailureKind.RUNTIME,
+                    "write the bundle",
+                    output.toString(),
+                    FileFault.why(e),
+                    "check the path, and that its disk has room for twice the bundle; then run the command again to resume",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.workflows.http.Http;
-import dev.kubeone.workflows.registry.RegistryLogin.Credentials;
+import dev.kubeone.model.json.Json;
+import dev.kubeone.transfer.http.Http;
+import dev.kubeone.transfer.registry.RegistryLogin.Credentials;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 final class DockerLogins {
     private static final String DOCKER_HUB = "https://index.docker.io/v1/";
     private static final int HELPER_SECONDS = 60;
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final ConsoleContext console;
     private final Map<String, Optional<Credentials>> known = new HashMap<>();
@@ -65,7 +64,7 @@ final class DockerLogins {
 
     private Optional<Credentials> read(Path file, String host) throws IOException {
         try {
-            var config = JSON.readTree(file.toFile());
+            var config = Json.MAPPER.readTree(file.toFile());
             var helper = entry(config.path("credHelpers"), host)
                     .asText(config.path("credsStore").asText(""));
             var helped = helper.isEmpty() ? Optional.<Credentials>empty() : ask("docker-credential-" + helper, host);
@@ -90,7 +89,7 @@ final class DockerLogins {
                         .equals(host))
                 .map(Map.Entry::getValue)
                 .findFirst()
-                .orElse(JSON.missingNode());
+                .orElse(Json.MAPPER.missingNode());
     }
 
     private static Optional<Credentials> stored(JsonNode entry) {
@@ -121,9 +120,8 @@ final class DockerLogins {
                 process.destroyForcibly();
             }
         } catch (IOException e) {
-            console.err()
-                    .println("warning: " + helper + " failed, so its login for " + host + " is not used: "
-                            + (e instanceof JsonProcessingException ? "it did not print JSON" : e.getMessage()));
+            console.warn(helper + " failed, so its login for " + host + " is not used: "
+                    + (e instanceof JsonProcessingException ? "it did not print JSON" : e.getMessage()));
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -139,7 +137,7 @@ final class DockerLogins {
             }
             throw new IOException((output + new String(process.getErrorStream().readAllBytes(), UTF_8)).strip());
         }
-        var login = JSON.readTree(output);
+        var login = Json.MAPPER.readTree(output);
         var user = login.path("Username").asText("");
         var secret = login.path("Secret").asText("");
         return Optional.of(

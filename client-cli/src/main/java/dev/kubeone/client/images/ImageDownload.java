@@ -1,7 +1,6 @@
 package dev.kubeone.client.images;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.manifests.bundle.Blob;
 import dev.kubeone.manifests.bundle.BlobDirectory;
@@ -9,8 +8,10 @@ import dev.kubeone.manifests.bundle.BundleContents;
 import dev.kubeone.manifests.bundle.BundleLayout;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.RegistryConfiguration;
-import dev.kubeone.workflows.registry.OciManifest;
+import dev.kubeone.transfer.registry.OciManifest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 
 /** Downloads images for a bundle, for some architectures and with their digests preserved. Blobs that are present are skipped. */
 final class ImageDownload {
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final Registries registries;
     private final RegistryConfiguration own;
@@ -75,8 +75,8 @@ final class ImageDownload {
     private List<OciManifest> manifests(Registries.Source source, String architecture) throws IOException {
         var root = source.root();
         if (!root.isIndex()) {
-            var config =
-                    JSON.readTree(blobs.file(fetched(source, root.config())).toFile());
+            var config = Json.MAPPER.readTree(
+                    blobs.file(fetched(source, root.config())).toFile());
             return isFor(config, architecture) ? List.of(root) : List.of();
         }
         var manifests = new ArrayList<OciManifest>();

@@ -3,8 +3,9 @@ package dev.kubeone.client.images;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.manifests.images.ImageCopy;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.workflows.registry.OciManifest;
-import dev.kubeone.workflows.registry.OciRepository;
+import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.transfer.registry.OciManifest;
+import dev.kubeone.transfer.registry.OciRepository;
 import java.io.IOException;
 import java.util.stream.Stream;
 

@@ -1,17 +1,16 @@
 package dev.kubeone.client.images;
 
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.ImageNames;
-import dev.kubeone.workflows.http.Http;
-import dev.kubeone.workflows.http.HttpSettingsException;
-import dev.kubeone.workflows.registry.OciManifest;
-import dev.kubeone.workflows.registry.OciRepository;
-import dev.kubeone.workflows.registry.OciRepository.Transport;
-import dev.kubeone.workflows.registry.RegistryException;
+import dev.kubeone.transfer.http.Http;
+import dev.kubeone.transfer.http.HttpSettingsException;
+import dev.kubeone.transfer.registry.OciManifest;
+import dev.kubeone.transfer.registry.OciRepository;
+import dev.kubeone.transfer.registry.OciRepository.Transport;
+import dev.kubeone.transfer.registry.RegistryException;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -36,7 +35,7 @@ final class Registries {
             http.tls();
         } catch (IOException e) {
             throw new OperatorException(
-                    new Failure(FailureKind.USAGE, "copy images", "", FileFault.why(e), "correct the setting"), e);
+                    FailureKind.USAGE, "copy images", "", FileFault.why(e), "correct the setting", e);
         }
         logins = new DockerLogins(console);
         conf = RegistriesConf.read(console);

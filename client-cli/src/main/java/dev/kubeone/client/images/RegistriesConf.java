@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.kubeone.client.console.ConsoleContext;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -48,12 +47,11 @@ record RegistriesConf(Map<String, JsonNode> byPrefix) {
                 }
             } catch (IOException e) {
                 throw new OperatorException(
-                        new Failure(
-                                FailureKind.USAGE,
-                                "read the registries' settings",
-                                current.toString(),
-                                FileFault.why(e).lines().map(String::strip).collect(Collectors.joining(" ")),
-                                "correct or remove the file"),
+                        FailureKind.USAGE,
+                        "read the registries' settings",
+                        current.toString(),
+                        FileFault.why(e).lines().map(String::strip).collect(Collectors.joining(" ")),
+                        "correct or remove the file",
                         e);
             }
         }

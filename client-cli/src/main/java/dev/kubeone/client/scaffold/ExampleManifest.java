@@ -1,10 +1,10 @@
 package dev.kubeone.client.scaffold;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.client.output.DataWriter;
 import dev.kubeone.client.output.OutputFormat;
+import dev.kubeone.model.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,12 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds an example manifest from individual fields. */
 public final class ExampleManifest {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> WITH_CLOUD_CONFIG = Set.of("azure", "openstack", "vsphere");
 
     private static final Set<String> WITHOUT_CONTROLLER = Set.of("none", "vmwareCloudDirector");
 
-    private final ObjectNode root = JSON.createObjectNode();
+    private final ObjectNode root = Json.MAPPER.createObjectNode();
 
     public ExampleManifest(String name, String version, String provider) {
         set("apiVersion", "kubeone.k8c.io/v1beta2");
@@ -39,7 +38,7 @@ public final class ExampleManifest {
             var parent = dot < 0
                     ? root
                     : root.withObject("/" + path.substring(0, dot).replace('.', '/'));
-            parent.set(path.substring(dot + 1), JSON.<JsonNode>valueToTree(value));
+            parent.set(path.substring(dot + 1), Json.MAPPER.<JsonNode>valueToTree(value));
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.kubeone.client.scaffold;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.manifests.reading.ManifestReader;
-import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.manifests.terraform.TerraformFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -130,6 +130,6 @@ final class ManifestScaffold {
             return List.of("\"" + options.cluster() + "\" is not a valid cluster name, or \"" + options.version()
                     + "\" is not a valid version");
         }
-        return reading.problems().stream().map(Problem::withoutPosition).toList();
+        return reading.problems().stream().map(ManifestProblem::withoutPosition).toList();
     }
 }

@@ -1,6 +1,5 @@
 package dev.kubeone.client.scaffold;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.CloudProvider;
@@ -86,6 +85,6 @@ public final class Scaffold {
 
     private static OperatorException failure(Path directory, String why, String next, @Nullable Exception cause) {
         return new OperatorException(
-                new Failure(FailureKind.USAGE, "write a new cluster's files", directory.toString(), why, next), cause);
+                FailureKind.USAGE, "write a new cluster's files", directory.toString(), why, next, cause);
     }
 }

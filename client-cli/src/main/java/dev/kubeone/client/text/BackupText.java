@@ -1,10 +1,14 @@
 package dev.kubeone.client.text;
 
 import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.backup.BackupAnswer;
 import dev.kubeone.model.backup.BackupStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats backups. */
 public final class BackupText {
@@ -68,5 +72,23 @@ public final class BackupText {
             return "automatic";
         }
         return backup.precedesRestore() ? "pre-restore" : backup.scheduled() ? "scheduled" : "manual";
+    }
+
+    /** Lists the backups in the store together with the snapshots that only hosts have, newest first. */
+    public static List<String> list(String cluster, BackupAnswer found, List<Backup> onHosts, long nowMs) {
+        var stored = found.backups().stream().map(Backup::name).toList();
+        var all = Stream.concat(
+                        found.backups().stream(), onHosts.stream().filter(each -> !stored.contains(each.name())))
+                .sorted(Comparator.comparingLong(Backup::takenAtMs).reversed())
+                .toList();
+        var lines = new ArrayList<>(
+                all.isEmpty()
+                        ? List.of(cluster
+                                + " has no backups in this worker's store. To take one: kubeone-client backup create")
+                        : table(all, nowMs));
+        if (!found.recipients().isEmpty()) {
+            lines.addAll(List.of("", "New backups are encrypted for " + String.join(", ", found.recipients()) + "."));
+        }
+        return lines;
     }
 }

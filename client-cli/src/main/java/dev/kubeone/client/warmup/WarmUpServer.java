@@ -1,6 +1,7 @@
 package dev.kubeone.client.warmup;
 
 import dev.kubeone.model.messages.WorkerFacts;
+import dev.kubeone.model.plan.BatchPolicy;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.Lane;
 import dev.kubeone.model.plan.Plan;
@@ -8,7 +9,9 @@ import dev.kubeone.model.plan.PlanBuilder;
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.Stage;
+import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.model.plan.Subject;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.RunStatusBuilder;
@@ -144,6 +147,9 @@ final class WarmUpServer extends WorkflowServiceImplBase implements AutoCloseabl
 
     private static RunStatus status() {
         return RunStatusBuilder.builder()
+                .awaitedPart("")
+                .action("")
+                .next(List.of())
                 .cluster(CLUSTER)
                 .kind(RunKind.INSTALL)
                 .kubernetesVersion(VERSION)
@@ -162,6 +168,9 @@ final class WarmUpServer extends WorkflowServiceImplBase implements AutoCloseabl
 
     private static StepStatus step() {
         return StepStatusBuilder.builder()
+                .kind(StepKind.WORK)
+                .subject(Subject.WHOLE_CLUSTER)
+                .warnings(List.of())
                 .id("cp-1/KubeadmInit")
                 .name("KubeadmInit")
                 .host(HOST)
@@ -173,6 +182,9 @@ final class WarmUpServer extends WorkflowServiceImplBase implements AutoCloseabl
 
     private static Plan plan() {
         var step = PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.WORK)
+                .subject(Subject.WHOLE_CLUSTER)
                 .id("cp-1/KubeadmInit")
                 .name("KubeadmInit")
                 .host(HOST)
@@ -183,6 +195,11 @@ final class WarmUpServer extends WorkflowServiceImplBase implements AutoCloseabl
                 .differences(List.of(Difference.missing("cluster")))
                 .build();
         return PlanBuilder.builder()
+                .findings(List.of())
+                .rollout(BatchPolicy.NONE)
+                .quarantined(Map.of())
+                .action("install")
+                .next(List.of())
                 .kind(RunKind.INSTALL)
                 .cluster(CLUSTER)
                 .kubernetesVersion(VERSION)

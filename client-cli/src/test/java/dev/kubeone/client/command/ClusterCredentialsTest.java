@@ -101,7 +101,7 @@ final class ClusterCredentialsTest extends CommandCase {
     @ParameterizedTest
     @CsvSource({"8760h,31536000", "1.5h,5400", "1h0m0s,3600", "+90s,90", "2500ms,2", "7d,604800"})
     void lifetimesAreGoDurations(String text, long seconds) {
-        assertThat(Lifetime.parse("--ttl", text)).hasSeconds(seconds);
+        assertThat(DurationOptions.lifetime("--ttl", text)).hasSeconds(seconds);
     }
 
     @Test

@@ -58,7 +58,8 @@ final class HelpTest extends CommandCase {
     void helpListsEveryCommandOnceUnderAHeading() {
         assertThat(run("--help")).isZero();
 
-        assertThat(Commands.groups().values().stream().flatMap(List::stream)).hasSameSizeAs(Commands.all());
+        assertThat(Commands.groups().values().stream().flatMap(List::stream))
+                .hasSameSizeAs(Commands.all().keySet());
         Commands.groups().forEach((heading, names) -> {
             assertThat(out()).contains("\n" + heading + ":\n  " + names.get(0) + " ");
             names.forEach(name -> assertThat(out()).containsOnlyOnce("\n  " + name + " "));

@@ -42,6 +42,7 @@ final class HintsInSourcesTest {
                 "model",
                 "steps",
                 "worker",
+                "transfer",
                 "workflows")) {
             try (var files = Files.walk(Path.of("..", module, "src", "main"))) {
                 for (var file : files.filter(each -> each.toString().matches(".*[.](java|sh)"))

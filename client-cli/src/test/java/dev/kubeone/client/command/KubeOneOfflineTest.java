@@ -153,7 +153,7 @@ final class KubeOneOfflineTest extends KubeOneCase {
                                         + " --pod-subnet 10.1.0.0/16 --service-subnet 10.2.0.0/16 --service-dns k8s.example"
                                         + " --node-port-range 30000-31000 --proxy-http http://192.0.2.5 --proxy-https http://192.0.2.6"
                                         + " --proxy-no-proxy .example.com --enable-always-pull-images --enable-metrics-server=false"
-                                        + " --enable-encryption-providers --enable-pod-security-policy --enable-dynamic-audit-log=f"
+                                        + " --enable-encryption-providers --enable-dynamic-audit-log=f"
                                         + " --deploy-machine-controller=false --container-log-max-size 1Gi --container-log-max-files 9"))
                 .isZero();
         assertThat(out()).contains("#staticWorkers:");

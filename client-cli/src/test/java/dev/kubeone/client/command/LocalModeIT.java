@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.local.LocalMode;
-import dev.kubeone.client.local.Retention;
+import dev.kubeone.client.local.LocalRetention;
 import dev.kubeone.client.local.ServerDiscovery;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
@@ -164,7 +164,7 @@ final class LocalModeIT {
                 stub.terminate("it has ended");
             }
             awaitClosed(client, 5);
-            var retention = new Retention(90, 2);
+            var retention = new LocalRetention(90, 2);
 
             assertThat(retention.prune(client, Instant.now())).isZero();
             assertThat(retention.prune(client, Instant.now().plus(Duration.ofDays(91))))

@@ -8,7 +8,7 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.model.messages.HostKeysAnswer;
 import dev.kubeone.model.messages.HostKeysRequest;
 import dev.kubeone.model.messages.NewHostKey;
-import dev.kubeone.workflows.orchestration.WorkerKeyWorkflowImpl;
+import dev.kubeone.workflows.orchestration.QueryWorkflows.WorkerKeyWorkflowImpl;
 import io.temporal.worker.WorkerFactory;
 import java.util.Arrays;
 import java.util.List;

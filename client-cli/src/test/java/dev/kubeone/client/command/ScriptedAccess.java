@@ -88,6 +88,9 @@ final class ScriptedAccess implements AccessActivities {
                 List.of(new ClusterHealth.Component("Deployment kube-system/coredns", 2, 2, healthy)),
                 List.of(
                         new ClusterHealth.Certificate("cp-1", "front-proxy-ca", 5_000_000_000_000L, healthy),
-                        new ClusterHealth.Certificate("cp-1", "etcd-peer", 4_000_000_000_000L, healthy)));
+                        new ClusterHealth.Certificate("cp-1", "etcd-peer", 4_000_000_000_000L, healthy)),
+                null,
+                List.of(),
+                "");
     }
 }

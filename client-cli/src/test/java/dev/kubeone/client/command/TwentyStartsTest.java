@@ -8,7 +8,7 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.workflows.connection.WorkflowJson;
 import dev.kubeone.workflows.contract.Names;
-import dev.kubeone.workflows.orchestration.UpgradeWorkflowImpl;
+import dev.kubeone.workflows.orchestration.RunWorkflows.UpgradeWorkflowImpl;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;

@@ -51,11 +51,11 @@ public final class KubeOneClient implements AutoCloseable {
     public RunReference apply(ManifestSource source) {
         var loaded = source.loadForRun(console.caller());
         CredentialCheck.requireLongLived(loaded);
-        loaded.warnings().forEach(warning -> console.err().println("warning: " + warning));
+        loaded.warnings().forEach(warning -> console.warn(warning));
         var sealed = WorkerKeys.sealed(loaded, "", server, console);
         var options = BackupKeyFile.of(console, "")
                 .offeredIn(
-                        RunOptions.of(new RunKind.ApplyOptions(EnumSet.allOf(DriftKind.class), false)),
+                        RunOptions.of(new RunKind.ApplyOptions(EnumSet.allOf(DriftKind.class), false, false)),
                         Stream.of(sealed.manifest()));
         return runs().start(
                         RunKind.APPLY,

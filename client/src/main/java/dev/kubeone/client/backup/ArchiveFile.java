@@ -62,14 +62,14 @@ public record ArchiveFile(Path path, BackupKeyFile key) {
     }
 
     private <T> T read(Reader<T> reader) {
-        FileKind.requireArchive(path);
+        BackupFileKind.requireArchive(path);
         try (var file = new BufferedInputStream(Files.newInputStream(path))) {
             return reader.read(file);
         } catch (AgeException e) {
             throw OpenArchive.explained(
                     e, path.toString(), "set --key to the key of this backup; " + key.path() + " was tried");
         } catch (IOException e) {
-            throw FileKind.unreadable(path, e);
+            throw BackupFileKind.unreadable(path, e);
         }
     }
 

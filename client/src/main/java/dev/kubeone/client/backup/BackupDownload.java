@@ -7,7 +7,6 @@ import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupAnswer;
 import dev.kubeone.model.backup.BackupRequest;
 import dev.kubeone.model.backup.BackupRequest.Action;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -47,12 +46,11 @@ public final class BackupDownload {
                 return answer;
             } catch (IOException e) {
                 throw new OperatorException(
-                        new Failure(
-                                FailureKind.USAGE,
-                                "write " + what,
-                                "standard output",
-                                String.valueOf(e.getMessage()),
-                                "specify a file"),
+                        FailureKind.USAGE,
+                        "write " + what,
+                        "standard output",
+                        String.valueOf(e.getMessage()),
+                        "specify a file",
                         e);
             }
         }
@@ -92,12 +90,11 @@ public final class BackupDownload {
 
     private static OperatorException damaged(BackupRequest request, String fault, @Nullable Exception cause) {
         return new OperatorException(
-                new Failure(
-                        FailureKind.RUNTIME,
-                        request.action().what(),
-                        request.cluster(),
-                        "the received file " + fault,
-                        "run the command again"),
+                FailureKind.RUNTIME,
+                request.action().what(),
+                request.cluster(),
+                "the received file " + fault,
+                "run the command again",
                 cause);
     }
 }

@@ -53,7 +53,7 @@ public record BackupImport(Server server, ConsoleContext console) {
                 snapshot.copyTo(encrypted);
                 encrypted.finish();
             } catch (IOException e) {
-                throw FileKind.unreadable(snapshot.path(), e);
+                throw BackupFileKind.unreadable(snapshot.path(), e);
             }
         });
     }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.UserDirectory;
 import dev.kubeone.model.backup.BackupKeyOffer;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -92,24 +91,22 @@ public record BackupKeyFile(Path path, boolean named) {
             return false;
         } catch (IOException e) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "create the backup key",
-                            path.toString(),
-                            FileFault.why(e),
-                            "generate one with age-keygen, and list its public key under backupRecipients in the manifest"),
+                    FailureKind.USAGE,
+                    "create the backup key",
+                    path.toString(),
+                    FileFault.why(e),
+                    "generate one with age-keygen, and list its public key under backupRecipients in the manifest",
                     e);
         }
     }
 
     private OperatorException unusable(String why, @Nullable IOException cause) {
         return new OperatorException(
-                new Failure(
-                        FailureKind.CREDENTIALS,
-                        "read the backup key",
-                        path.toString(),
-                        why,
-                        "set --key or KUBEONE_BACKUP_KEY to the key file that you kept"),
+                FailureKind.CREDENTIALS,
+                "read the backup key",
+                path.toString(),
+                why,
+                "set --key or KUBEONE_BACKUP_KEY to the key file that you kept",
                 cause);
     }
 }

@@ -3,7 +3,6 @@ package dev.kubeone.client.backup;
 import dev.kubeone.client.console.PrivateFile;
 import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.manifests.loading.ManifestSource;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -61,12 +60,11 @@ public final class ManifestFiles {
             Files.createDirectories(file.getParent());
         } catch (IOException e) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "extract the manifest's files",
-                            file.toString(),
-                            FileFault.why(e),
-                            "move the manifest to a writable directory"),
+                    FailureKind.USAGE,
+                    "extract the manifest's files",
+                    file.toString(),
+                    FileFault.why(e),
+                    "move the manifest to a writable directory",
                     e);
         }
         PrivateFile.stream(file, "a file of the manifest", "move the manifest to a writable directory", sink -> {

@@ -33,11 +33,11 @@ public final class SnapshotFile {
      */
     public static Optional<SnapshotFile> verified(Path path) {
         try {
-            return FileKind.of(path) == FileKind.ETCD
+            return BackupFileKind.of(path) == BackupFileKind.ETCD
                     ? Optional.of(new SnapshotFile(path, verify(path)))
                     : Optional.empty();
         } catch (IOException e) {
-            throw FileKind.unreadable(path, e);
+            throw BackupFileKind.unreadable(path, e);
         }
     }
 

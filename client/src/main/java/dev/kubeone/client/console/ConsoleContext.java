@@ -64,4 +64,8 @@ public record ConsoleContext(
     private static PrintStream stream(FileDescriptor descriptor) {
         return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
     }
+
+    public void warn(String text) {
+        err.println("warning: " + text);
+    }
 }

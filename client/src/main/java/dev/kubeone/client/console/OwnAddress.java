@@ -1,6 +1,5 @@
 package dev.kubeone.client.console;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
@@ -50,7 +49,6 @@ public final class OwnAddress {
 
     private static OperatorException unknown(String why, @Nullable Throwable cause) {
         return new OperatorException(
-                new Failure(FailureKind.USAGE, "find this machine's address", "", why, "pass it with --node-address"),
-                cause);
+                FailureKind.USAGE, "find this machine's address", "", why, "pass it with --node-address", cause);
     }
 }

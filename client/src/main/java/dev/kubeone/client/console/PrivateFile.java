@@ -1,6 +1,5 @@
 package dev.kubeone.client.console;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
@@ -58,8 +57,7 @@ public final class PrivateFile {
                 Files.deleteIfExists(beside);
             }
         } catch (IOException cause) {
-            throw new OperatorException(
-                    new Failure(FailureKind.USAGE, "write " + what, file.toString(), why(cause), next), cause);
+            throw new OperatorException(FailureKind.USAGE, "write " + what, file.toString(), why(cause), next, cause);
         }
     }
 

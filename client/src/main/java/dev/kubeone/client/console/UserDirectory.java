@@ -1,6 +1,5 @@
 package dev.kubeone.client.console;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -44,12 +43,11 @@ public final class UserDirectory {
             return Files.setPosixFilePermissions(directory, MINE);
         } catch (IOException cause) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "create the directory",
-                            directory.toString(),
-                            FileFault.why(cause),
-                            "fix the directory's ownership, or set XDG_STATE_HOME and XDG_CACHE_HOME to another location"),
+                    FailureKind.USAGE,
+                    "create the directory",
+                    directory.toString(),
+                    FileFault.why(cause),
+                    "fix the directory's ownership, or set XDG_STATE_HOME and XDG_CACHE_HOME to another location",
                     cause);
         }
     }

@@ -4,7 +4,6 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.manifests.bundle.BlobDirectory;
 import dev.kubeone.manifests.bundle.BundleContents;
 import dev.kubeone.manifests.bundle.BundleFile;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -47,12 +46,11 @@ public final class BundledTemporal {
                     List.of());
         } catch (IOException e) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.RUNTIME,
-                            "download the Temporal server",
-                            "",
-                            FileFault.why(e),
-                            "run the command again to resume, or pass --no-temporal if the site has a Temporal server"),
+                    FailureKind.RUNTIME,
+                    "download the Temporal server",
+                    "",
+                    FileFault.why(e),
+                    "run the command again to resume, or pass --no-temporal if the site has a Temporal server",
                     e);
         }
     }
@@ -80,7 +78,7 @@ public final class BundledTemporal {
                 .filter(item -> item.name().equals(name))
                 .findFirst();
         if (archive.isEmpty()) {
-            console.err().println("warning: the bundle does not contain the Temporal server " + name);
+            console.warn("the bundle does not contain the Temporal server " + name);
             return;
         }
         console.err()
@@ -90,12 +88,11 @@ public final class BundledTemporal {
             download.unpack(bundle.bytes(archive.get().blob()));
         } catch (IOException e) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.RUNTIME,
-                            "install the Temporal server",
-                            directories.temporalBinary().toString(),
-                            FileFault.why(e),
-                            "check the directory's permissions and free space, then try again"),
+                    FailureKind.RUNTIME,
+                    "install the Temporal server",
+                    directories.temporalBinary().toString(),
+                    FileFault.why(e),
+                    "check the directory's permissions and free space, then try again",
                     e);
         }
     }

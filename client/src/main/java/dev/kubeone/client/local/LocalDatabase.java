@@ -2,7 +2,6 @@ package dev.kubeone.client.local;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -47,14 +46,13 @@ final class LocalDatabase {
 
     private static OperatorException unusable(Path file, String why, @Nullable IOException cause) {
         return new OperatorException(
-                new Failure(
-                        FailureKind.RUNTIME,
-                        "open the local server's database",
-                        file.toString(),
-                        why,
-                        "restore the file, or move it aside: mv " + file + " " + file
-                                + ".broken; the next command creates a new database"
-                                + " without the previous history and schedules. Clusters are not affected"),
+                FailureKind.RUNTIME,
+                "open the local server's database",
+                file.toString(),
+                why,
+                "restore the file, or move it aside: mv " + file + " " + file
+                        + ".broken; the next command creates a new database"
+                        + " without the previous history and schedules. Clusters are not affected",
                 cause);
     }
 }

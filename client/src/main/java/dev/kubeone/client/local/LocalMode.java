@@ -120,13 +120,12 @@ public final class LocalMode {
                             && Files.getLastModifiedTime(mark).toInstant().isAfter(now.minus(Duration.ofDays(1))))) {
                 return;
             }
-            Retention.USUAL.keepAll(connection.client());
-            Retention.USUAL.prune(connection.client(), now);
+            LocalRetention.USUAL.keepAll(connection.client());
+            LocalRetention.USUAL.prune(connection.client(), now);
             Files.writeString(mark, now + "\n");
         } catch (StatusRuntimeException refused) {
-            console.err()
-                    .println("warning: could not configure retention on the local server ("
-                            + refused.getStatus().getDescription() + "); the next command will retry");
+            console.warn("could not configure retention on the local server ("
+                    + refused.getStatus().getDescription() + "); the next command will retry");
         } catch (IOException cause) {
             throw new UncheckedIOException("could not write " + mark, cause);
         }

@@ -38,7 +38,7 @@ final class LocalRestarts {
         var unwritable = directories.unwritable();
         if (unwritable.isPresent() && !reportedDisk) {
             beforePrinting.run();
-            console.err().println("warning: " + unwritable.get().sentence());
+            console.warn(unwritable.get().sentence());
         }
         reportedDisk = unwritable.isPresent();
         if (unwritable.isEmpty() && hasDied()) {
@@ -97,7 +97,7 @@ final class LocalRestarts {
                     try {
                         restartIfDead(() -> {});
                     } catch (OperatorException | UncheckedIOException e) {
-                        console.err().println("warning: " + e.getMessage());
+                        console.warn(e.getMessage());
                         timer.shutdown();
                     }
                 },

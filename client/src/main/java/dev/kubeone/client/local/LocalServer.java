@@ -6,7 +6,6 @@ import dev.kubeone.client.server.HostKind;
 import dev.kubeone.client.server.PersonalKey;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.connection.RpcDeadlines;
@@ -65,10 +64,9 @@ final class LocalServer {
                         "the running server is the in-memory test server",
                         "stop it with kubeone-client local stop, which discards its runs, and retry");
             }
-            console.err()
-                    .println(
-                            "warning: using the in-memory Temporal test server. History is lost when it stops, and"
-                                    + " the Web UI, run listing and schedules are unavailable. Install the Temporal CLI to enable them.");
+            console.warn(
+                    "using the in-memory Temporal test server. History is lost when it stops, and"
+                            + " the Web UI, run listing and schedules are unavailable. Install the Temporal CLI to enable them.");
         }
         return answering(record);
     }
@@ -100,9 +98,8 @@ final class LocalServer {
         var record = program.map(path -> startReal(path, wanted, port, uiPort)).orElseGet(() -> startTest(port));
         record.write(directories.record(NAME));
         if (!BackgroundProcess.detaches()) {
-            console.err()
-                    .println(
-                            "warning: neither setsid nor perl is on PATH, so Ctrl-C or closing this terminal may stop the local server and worker");
+            console.warn(
+                    "neither setsid nor perl is on PATH, so Ctrl-C or closing this terminal may stop the local server and worker");
         }
         return record;
     }
@@ -182,12 +179,11 @@ final class LocalServer {
         var state = record.alive() ? "the server is running but does not respond" : "the server exited";
         var last = LogTail.last(directories.log(NAME), 1);
         return new OperatorException(
-                new Failure(
-                        FailureKind.HOST_UNREACHABLE,
-                        "reach the local Temporal server",
-                        "127.0.0.1:" + record.port(),
-                        state + (last.isEmpty() ? "" : "; last log line: " + last.get(0)),
-                        "check kubeone-client local logs server, then run kubeone-client local stop and try again"),
+                FailureKind.HOST_UNREACHABLE,
+                "reach the local Temporal server",
+                "127.0.0.1:" + record.port(),
+                state + (last.isEmpty() ? "" : "; last log line: " + last.get(0)),
+                "check kubeone-client local logs server, then run kubeone-client local stop and try again",
                 cause);
     }
 

@@ -80,9 +80,8 @@ final class LocalWorker {
                     "it is from an earlier release, and is kept while runs may be open",
                     "finish those runs (kubeone-client list), or replace the worker now: kubeone-client local stop");
         } else {
-            console.err()
-                    .println("warning: the local worker is outdated, but is kept while runs may be open;"
-                            + " to replace it now, run: kubeone-client local stop");
+            console.warn("the local worker is outdated, but is kept while runs may be open;"
+                    + " to replace it now, run: kubeone-client local stop");
         }
     }
 
@@ -98,10 +97,8 @@ final class LocalWorker {
     void start(Server server, HostKind kind) {
         var launcher = Launcher.worker(console);
         if (launcher.isEmpty()) {
-            console.err()
-                    .println(
-                            "warning: worker binary not found; set KUBEONE_HOME, or start a worker with TEMPORAL_ADDRESS="
-                                    + server.address());
+            console.warn("worker binary not found; set KUBEONE_HOME, or start a worker with TEMPORAL_ADDRESS="
+                    + server.address());
             return;
         }
         console.err().println("Starting a local worker for " + kind.word() + " hosts");

@@ -2,7 +2,7 @@ package dev.kubeone.client.local;
 
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.digest.Sha256;
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;

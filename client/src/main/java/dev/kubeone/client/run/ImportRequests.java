@@ -7,7 +7,6 @@ import dev.kubeone.client.console.PrivateFile;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ImportedManifest;
 import dev.kubeone.manifests.loading.ManifestSource;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.imports.ImportAnswer;
@@ -84,8 +83,6 @@ public record ImportRequests(ConsoleContext console, Server server) {
 
     private static OperatorException refused(String path, String why, @Nullable Throwable cause) {
         return new OperatorException(
-                new Failure(
-                        FailureKind.USAGE, "save an imported file", path, why, "choose another directory with --files"),
-                cause);
+                FailureKind.USAGE, "save an imported file", path, why, "choose another directory with --files", cause);
     }
 }

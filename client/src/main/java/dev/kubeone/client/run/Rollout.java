@@ -1,7 +1,6 @@
 package dev.kubeone.client.run;
 
 import dev.kubeone.client.server.Server;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.fleet.FleetRequest;
@@ -75,14 +74,13 @@ public final class Rollout {
                                     .start(request)));
         } catch (WorkflowExecutionAlreadyStarted open) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.HELD_BY_ANOTHER_RUN,
-                            what,
-                            "",
-                            "the fleet has an open rollout",
-                            "follow it with kubeone-client fleet watch " + request.name()
-                                    + "; to use edited manifests, first run kubeone-client fleet cancel "
-                                    + request.name()),
+                    FailureKind.HELD_BY_ANOTHER_RUN,
+                    what,
+                    "",
+                    "the fleet has an open rollout",
+                    "follow it with kubeone-client fleet watch " + request.name()
+                            + "; to use edited manifests, first run kubeone-client fleet cancel "
+                            + request.name(),
                     open);
         }
     }
@@ -96,12 +94,11 @@ public final class Rollout {
             return new Rollout(server, fleet, latest.getExecution());
         } catch (WorkflowNotFoundException none) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "find the rollout",
-                            fleet,
-                            "the fleet has no rollout on the Temporal server",
-                            "check the name in the fleet file, or start one: kubeone-client fleet apply -f FILE"),
+                    FailureKind.USAGE,
+                    "find the rollout",
+                    fleet,
+                    "the fleet has no rollout on the Temporal server",
+                    "check the name in the fleet file, or start one: kubeone-client fleet apply -f FILE",
                     none);
         }
     }
@@ -139,12 +136,11 @@ public final class Rollout {
             }
             throw failed.getCause() instanceof TerminatedFailure
                     ? new OperatorException(
-                            new Failure(
-                                    FailureKind.CANCELLED,
-                                    "roll out " + fleet,
-                                    "",
-                                    "the rollout was terminated",
-                                    "its open runs continue: kubeone-client list"),
+                            FailureKind.CANCELLED,
+                            "roll out " + fleet,
+                            "",
+                            "the rollout was terminated",
+                            "its open runs continue: kubeone-client list",
                             failed)
                     : TemporalFailures.explain("roll out " + fleet, "", failed);
         } catch (WorkflowException | StatusRuntimeException unanswered) {

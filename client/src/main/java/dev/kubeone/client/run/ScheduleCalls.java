@@ -1,7 +1,6 @@
 package dev.kubeone.client.run;
 
 import dev.kubeone.client.server.Server;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.schedules.ScheduleStore;
@@ -92,6 +91,6 @@ record ScheduleCalls(Server server, ScheduleStore store, String noun, String eve
     }
 
     OperatorException refused(String cluster, String why, String next, @Nullable Exception cause) {
-        return new OperatorException(new Failure(FailureKind.USAGE, "manage the " + noun, cluster, why, next), cause);
+        return new OperatorException(FailureKind.USAGE, "manage the " + noun, cluster, why, next, cause);
     }
 }

@@ -24,17 +24,15 @@ final class TemporalFailures {
             }
             if (cause instanceof TimeoutFailure) {
                 return new OperatorException(
-                        new Failure(
-                                FailureKind.HOST_UNREACHABLE,
-                                what,
-                                where,
-                                "timed out waiting for a worker to finish",
-                                "check that a worker is running: kubeone-client local status"),
+                        FailureKind.HOST_UNREACHABLE,
+                        what,
+                        where,
+                        "timed out waiting for a worker to finish",
+                        "check that a worker is running: kubeone-client local status",
                         failed);
             }
         }
-        return new OperatorException(
-                new Failure(FailureKind.RUNTIME, what, where, String.valueOf(failed.getMessage()), ""), failed);
+        return new OperatorException(FailureKind.RUNTIME, what, where, String.valueOf(failed.getMessage()), "", failed);
     }
 
     /** Returns the failure kind with the given name, if there is one. */

@@ -1,7 +1,6 @@
 package dev.kubeone.client.run;
 
 import dev.kubeone.client.console.Pause;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.fleet.Survey;
@@ -172,12 +171,11 @@ public final class TemporalRun implements RunSource {
             return;
         } catch (TimeoutException cause) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.HELD_BY_ANOTHER_RUN,
-                            "wait for the run to finish",
-                            "",
-                            "timed out after " + CLOSING_SECONDS + " s",
-                            "check that a worker is running (kubeone-client local status), then try again"),
+                    FailureKind.HELD_BY_ANOTHER_RUN,
+                    "wait for the run to finish",
+                    "",
+                    "timed out after " + CLOSING_SECONDS + " s",
+                    "check that a worker is running (kubeone-client local status), then try again",
                     cause);
         }
     }
@@ -293,12 +291,11 @@ public final class TemporalRun implements RunSource {
             return ServerFailures.of("", reported);
         }
         return new OperatorException(
-                new Failure(
-                        FailureKind.USAGE,
-                        "find the run",
-                        cause.getExecution().getWorkflowId(),
-                        "the run does not exist on the Temporal server",
-                        "list the existing runs: kubeone-client list"),
+                FailureKind.USAGE,
+                "find the run",
+                cause.getExecution().getWorkflowId(),
+                "the run does not exist on the Temporal server",
+                "list the existing runs: kubeone-client list",
                 cause);
     }
 }

@@ -1,6 +1,5 @@
 package dev.kubeone.client.run;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.Answer;
@@ -84,6 +83,6 @@ final class Updates {
 
     static OperatorException failure(
             FailureKind kind, String verb, String why, String next, @Nullable Throwable cause) {
-        return new OperatorException(new Failure(kind, verb, "", why, next), cause);
+        return new OperatorException(kind, verb, "", why, next, cause);
     }
 }

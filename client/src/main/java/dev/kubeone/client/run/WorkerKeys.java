@@ -6,7 +6,6 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.content.UserContent;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -56,12 +55,11 @@ public final class WorkerKeys {
             return ClusterSecrets.seal(publicKeyset, cluster, secret);
         } catch (SealingException cause) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.CREDENTIALS,
-                            "seal the manifest's secrets for the worker",
-                            "",
-                            cause.getMessage(),
-                            "pass the worker's worker-key.pub.json to --worker-key, or omit the flag"),
+                    FailureKind.CREDENTIALS,
+                    "seal the manifest's secrets for the worker",
+                    "",
+                    cause.getMessage(),
+                    "pass the worker's worker-key.pub.json to --worker-key, or omit the flag",
                     cause);
         }
     }
@@ -72,12 +70,11 @@ public final class WorkerKeys {
             return Files.readString(file);
         } catch (IOException cause) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.CREDENTIALS,
-                            "read the worker's public key",
-                            file.toString(),
-                            "the file is not readable (" + cause.getClass().getSimpleName() + ")",
-                            "set --worker-key to the worker's worker-key.pub.json, or omit the flag"),
+                    FailureKind.CREDENTIALS,
+                    "read the worker's public key",
+                    file.toString(),
+                    "the file is not readable (" + cause.getClass().getSimpleName() + ")",
+                    "set --worker-key to the worker's worker-key.pub.json, or omit the flag",
                     cause);
         }
     }
@@ -88,16 +85,8 @@ public final class WorkerKeys {
     }
 
     private static String request(Server server) {
-        var facts = WorkerRequest.start(server, WorkflowTypes.WORKER_KEY, ACTION, "", null)
-                .result(WorkerFacts.class);
-        if (facts.publicKeyset().isEmpty()) {
-            throw new OperatorException(
-                    FailureKind.HOST_UNREACHABLE,
-                    ACTION,
-                    "",
-                    "the worker is an older version that has no key",
-                    "upgrade the worker to the version of this client");
-        }
-        return facts.publicKeyset();
+        return WorkerRequest.start(server, WorkflowTypes.WORKER_KEY, ACTION, "", null)
+                .result(WorkerFacts.class)
+                .publicKeyset();
     }
 }

@@ -1,7 +1,6 @@
 package dev.kubeone.client.run;
 
 import dev.kubeone.client.server.Server;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.fleet.Survey;
@@ -55,12 +54,11 @@ public record WorkerRequest(Server server, WorkflowStub stub, String what, Strin
             stub.start(type.input() == Void.class ? new Object[0] : new Object[] {input});
         } catch (WorkflowExecutionAlreadyStarted cause) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.HELD_BY_ANOTHER_RUN,
-                            what,
-                            cluster,
-                            "an earlier request is still in progress",
-                            "retry when it has finished"),
+                    FailureKind.HELD_BY_ANOTHER_RUN,
+                    what,
+                    cluster,
+                    "an earlier request is still in progress",
+                    "retry when it has finished",
                     cause);
         }
         return new WorkerRequest(server, stub, what, cluster, limit);

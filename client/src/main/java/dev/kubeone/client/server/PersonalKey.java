@@ -2,7 +2,6 @@ package dev.kubeone.client.server;
 
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.console.UserDirectory;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.SealingException;
@@ -37,12 +36,11 @@ public final class PersonalKey implements Signer {
                             : SigningKey.read(console.directory().resolve(named)));
         } catch (SealingException unusable) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.CREDENTIALS,
-                            "sign the request",
-                            "",
-                            unusable.getMessage(),
-                            "set KUBEONE_SIGNING_KEY to an ssh-ed25519 key without a passphrase, or unset it"),
+                    FailureKind.CREDENTIALS,
+                    "sign the request",
+                    "",
+                    unusable.getMessage(),
+                    "set KUBEONE_SIGNING_KEY to an ssh-ed25519 key without a passphrase, or unset it",
                     unusable);
         }
     }

@@ -1,10 +1,10 @@
 package dev.kubeone.client.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.secret.LogMask;
 import dev.kubeone.model.secret.SecretHeuristics;
 import dev.kubeone.model.support.SupportFiles;
@@ -12,12 +12,11 @@ import java.util.List;
 
 /** Converts a document to a file of a support bundle. */
 final class BundleJson {
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private BundleJson() {}
 
     static SupportFiles file(String path, Object document) {
-        return SupportFiles.of(path, masked(JSON.valueToTree(document)).toPrettyString() + "\n");
+        return SupportFiles.of(path, masked(Json.MAPPER.valueToTree(document)).toPrettyString() + "\n");
     }
 
     private static JsonNode masked(JsonNode node) {

@@ -4,7 +4,6 @@ import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.manifests.loading.BoundedFile;
 import dev.kubeone.manifests.terraform.TerraformFile;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
@@ -90,7 +89,6 @@ public final class TerraformSource {
     }
 
     static OperatorException failure(String where, String why, String next, @Nullable Throwable cause) {
-        return new OperatorException(
-                new Failure(FailureKind.MANIFEST, "read Terraform's outputs", where, why, next), cause);
+        return new OperatorException(FailureKind.MANIFEST, "read Terraform's outputs", where, why, next, cause);
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.messages.StepHeartbeat;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.model.plan.Subject;
 import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.RunStatusBuilder;
@@ -93,6 +95,8 @@ final class StepHeartbeatsTest {
 
     private static RunStatus status() {
         return RunStatusBuilder.builder()
+                .action("")
+                .next(List.of())
                 .cluster("demo")
                 .kind(RunKind.UPGRADE)
                 .kubernetesVersion("1.34.4")
@@ -112,6 +116,9 @@ final class StepHeartbeatsTest {
 
     private static StepStatus step(String host) {
         return StepStatusBuilder.builder()
+                .kind(StepKind.usualFor("DrainNode"))
+                .subject(Subject.ofHost(host))
+                .warnings(List.of())
                 .id(host + "/DrainNode")
                 .name("DrainNode")
                 .host(host)

@@ -33,7 +33,11 @@ import java.security.KeyStore;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.KeyManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,6 +51,7 @@ final class RejectedKeyTest {
     @TempDir
     private Path folder;
 
+    private final Queue<Status.Code> answers = new ConcurrentLinkedQueue<>();
     private Server server;
     private volatile Status.Code answer = Status.Code.UNAUTHENTICATED;
 
@@ -110,6 +115,16 @@ final class RejectedKeyTest {
         assertThat(asWorker().kind().exitCode()).isEqualTo(15);
     }
 
+    @Test
+    void aWorkerWaitsForAServerThatIsStarting() {
+        answers.addAll(List.of(Status.Code.UNAVAILABLE, Status.Code.UNAVAILABLE));
+
+        assertThat(asWorker().kind())
+                .as("it reaches the answer after the start")
+                .isEqualTo(FailureKind.CREDENTIALS);
+        assertThat(answers).isEmpty();
+    }
+
     private Failure asClient() {
         var nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
         var console = new ConsoleContext(
@@ -141,8 +156,9 @@ final class RejectedKeyTest {
     private final class Refusing extends WorkflowServiceGrpc.WorkflowServiceImplBase {
         @Override
         public void getSystemInfo(GetSystemInfoRequest request, StreamObserver<GetSystemInfoResponse> response) {
+            var code = Objects.requireNonNullElse(answers.poll(), answer);
             response.onError(
-                    answer.toStatus().withDescription("the key is revoked").asRuntimeException());
+                    code.toStatus().withDescription("the key is revoked").asRuntimeException());
         }
     }
 }

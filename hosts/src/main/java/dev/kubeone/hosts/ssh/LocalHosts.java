@@ -50,7 +50,7 @@ public final class LocalHosts implements Hosts {
         }
         requireOwnAddress(at);
         var user = System.getProperty("user.name");
-        return new LocalShell(new HostAddress(at.name(), at.host(), at.port(), user, "", "", "", "", "", null));
+        return new LocalShell(new HostAddress(at.name(), at.host(), at.port(), user, "", "", "", "", "", null, ""));
     }
 
     /** Keeps a request that was meant for another machine from changing this one. */

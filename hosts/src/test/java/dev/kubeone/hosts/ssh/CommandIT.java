@@ -217,7 +217,8 @@ class CommandIT extends SshTestBase {
                 "",
                 "",
                 "",
-                null);
+                null,
+                "");
 
         assertRefused(dead, Kind.UNREACHABLE)
                 .withMessageContaining("cp-9 (op@127.0.0.1:")
@@ -237,7 +238,8 @@ class CommandIT extends SshTestBase {
                 "",
                 "",
                 "",
-                null);
+                null,
+                "");
 
         assertRefused(nowhere, Kind.UNREACHABLE).withMessageContaining("cannot be resolved");
     }

@@ -17,7 +17,7 @@ class FailuresTest {
 
     @Test
     void eachSudoRefusalHasItsOwnFix() {
-        var at = new HostAddress("cp-1", "192.0.2.1", 22, "op", "key", "", "", "", "", null);
+        var at = new HostAddress("cp-1", "192.0.2.1", 22, "op", "key", "", "", "", "", null, "");
 
         assertThat(RemoteBash.notRoot(at, "Welcome\nsudo: unable to resolve host a\nsudo: a password is required")
                         .next())

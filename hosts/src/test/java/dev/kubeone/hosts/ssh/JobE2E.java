@@ -491,8 +491,8 @@ class JobE2E {
                 "id plain >/dev/null 2>&1 || useradd -m -s /bin/bash plain; install -d -m 700 -o plain ~plain/.ssh;"
                         + " install -m 600 -o plain /etc/lab/authorized_keys ~plain/.ssh/authorized_keys");
         var at = LabHost.address();
-        var plain = hosts.session(
-                new HostAddress(at.name(), at.host(), at.port(), "plain", at.privateKeyFile(), "", "", "", "", null));
+        var plain = hosts.session(new HostAddress(
+                at.name(), at.host(), at.port(), "plain", at.privateKeyFile(), "", "", "", "", null, ""));
 
         assertThatExceptionOfType(HostException.class)
                 .isThrownBy(() -> plain.run(new Command("look", "id", Map.of(), Duration.ofSeconds(5))))

@@ -54,7 +54,7 @@ final class LabHost {
     static HostAddress address() {
         var mirror = System.getenv().getOrDefault("LAB_CACHE", "/var/cache/kubeone-lab");
         var key = Path.of(mirror, "ssh", "id_ed25519").toString();
-        return new HostAddress(NAME, IP, 22, "op", key, "", "", "", "", null);
+        return new HostAddress(NAME, IP, 22, "op", key, "", "", "", "", null, "");
     }
 
     private static String call(List<String> command) throws IOException, InterruptedException {

@@ -54,6 +54,6 @@ class LocalHostsTest {
     }
 
     private static HostAddress local(String address) {
-        return new HostAddress("node", address, 0, "root", "", "", "", "", "", null);
+        return new HostAddress("node", address, 0, "root", "", "", "", "", "", null, "");
     }
 }

@@ -29,7 +29,8 @@ class ManyLoginsIT extends SshTestBase {
                             one.certificateFile(),
                             one.hostPublicKey(),
                             one.agentSocket(),
-                            one.bastion()))
+                            one.bastion(),
+                            ""))
                     .toList();
 
             var first = askAll(all);

@@ -223,7 +223,17 @@ final class SshServer implements AutoCloseable {
 
         HostAddress build() {
             return new HostAddress(
-                    "server", "127.0.0.1", server.port, USER, key, passphrase, certificate, hostKey, agent, bastion);
+                    "server",
+                    "127.0.0.1",
+                    server.port,
+                    USER,
+                    key,
+                    passphrase,
+                    certificate,
+                    hostKey,
+                    agent,
+                    bastion,
+                    "");
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.kubeone.manifests.bundle;
 
 import dev.kubeone.model.digest.Sha256;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -174,7 +173,6 @@ public final class BundleFile {
     }
 
     private static OperatorException failure(Path path, String why, String next, @Nullable Exception cause) {
-        return new OperatorException(
-                new Failure(FailureKind.MANIFEST, "read the bundle", "", path + " " + why, next), cause);
+        return new OperatorException(FailureKind.MANIFEST, "read the bundle", "", path + " " + why, next, cause);
     }
 }

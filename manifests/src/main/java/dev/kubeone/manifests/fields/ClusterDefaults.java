@@ -78,13 +78,7 @@ public final class ClusterDefaults {
             return endpoint;
         }
         var host = endpoint.builtIn() ? endpoint.virtualIP() : hosts.get(0).publicAddress();
-        return new ApiEndpoint(
-                host,
-                endpoint.port(),
-                endpoint.alternativeNames(),
-                endpoint.virtualIP(),
-                endpoint.shutdownDelaySeconds(),
-                endpoint.watchdog());
+        return endpoint.toBuilder().host(host).build();
     }
 
     private static ClusterNetwork network(ClusterNetwork network, CloudProvider provider) {

@@ -1,5 +1,7 @@
 package dev.kubeone.manifests.fields;
 
+import static dev.kubeone.manifests.fields.ClusterFields.either;
+
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.CloudProvider.Hetzner;
 import dev.kubeone.model.manifest.CloudProvider.HetznerControlPlane;
@@ -86,9 +88,5 @@ final class ProviderDefaults {
     private static String service(String cluster, String end) {
         String name = cluster.replace('.', '-');
         return name.substring(0, Math.min(name.length(), LONGEST_SERVICE - end.length())) + end;
-    }
-
-    private static String either(String given, String otherwise) {
-        return given.isEmpty() ? otherwise : given;
     }
 }

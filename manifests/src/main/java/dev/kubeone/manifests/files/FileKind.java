@@ -1,10 +1,10 @@
 package dev.kubeone.manifests.files;
 
 import dev.kubeone.catalog.limits.InputLimit;
-import dev.kubeone.manifests.rules.TextCheck;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlTree;
+import dev.kubeone.model.fields.TextCheck;
 import dev.kubeone.model.manifest.CustomFile;
 import java.util.List;
 import java.util.Optional;

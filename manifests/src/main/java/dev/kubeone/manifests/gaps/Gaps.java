@@ -1,15 +1,17 @@
 package dev.kubeone.manifests.gaps;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.fields.ClusterDefaults;
 import dev.kubeone.manifests.fields.ClusterFields;
+import dev.kubeone.model.fields.Defaults;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.CloudProvider;
-import dev.kubeone.model.manifest.CloudProviderBuilder;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -17,9 +19,6 @@ import java.util.stream.StreamSupport;
 
 /** Lists the unimplemented manifest fields and finds those that a manifest uses. */
 public final class Gaps {
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-            .build();
 
     private Gaps() {}
 
@@ -35,7 +34,7 @@ public final class Gaps {
 
     /** Returns the gaps whose fields the manifest sets to non-default values. */
     public static List<Gap> askedBy(KubeOneCluster cluster) {
-        JsonNode tree = JSON.valueToTree(cluster);
+        JsonNode tree = Json.MAPPER.valueToTree(cluster);
         return all().stream()
                 .filter(gap -> asks(values(tree, gap.path()), gap.path()))
                 .toList();
@@ -53,7 +52,7 @@ public final class Gaps {
         if (named.isEmpty()) {
             return named;
         }
-        JsonNode tree = JSON.valueToTree(cluster);
+        JsonNode tree = Json.MAPPER.valueToTree(cluster);
         return named.stream()
                 .filter(gap -> values(tree, gap.path()).anyMatch(Gaps::something))
                 .filter(gap -> !asks(values(tree, gap.path()), gap.path()))
@@ -93,15 +92,24 @@ public final class Gaps {
 
     /** Loaded lazily on first use. */
     private static final class Bundled {
-        static final List<Gap> GAPS = GapsFile.read();
+        static final List<Gap> GAPS = read();
+
+        private static List<Gap> read() {
+            try (var file = Gaps.class.getResourceAsStream("gaps.yaml")) {
+                return List.of(
+                        new YAMLMapper().readerFor(Gap[].class).at("/gaps").<Gap[]>readValue(file));
+            } catch (IOException e) {
+                throw new UncheckedIOException("could not read gaps.yaml", e);
+            }
+        }
     }
 
     /** Built lazily, because it is expensive and few manifests need it. */
     private static final class Usual {
         /** A manifest with only default values. Omitting the CNI plugin selects the default one. */
-        static final JsonNode TREE = JSON.valueToTree(ClusterDefaults.filled(
+        static final JsonNode TREE = Json.MAPPER.valueToTree(ClusterDefaults.filled(
                 ClusterFields.SHAPE.empty().toBuilder()
-                        .cloudProvider(CloudProviderBuilder.builder()
+                        .cloudProvider(Defaults.of(CloudProvider.class).toBuilder()
                                 .none(new CloudProvider.None())
                                 .build())
                         .clusterNetwork(

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Predicts the results of the engine's functions where they decide a branch or pass an argument on. */
-record Builtins(Uses uses) {
+record Builtins(TemplateUses uses) {
     private static final Set<String> PRINTING =
             Set.of("print", "printf", "println", "quote", "squote", "cat", "toString");
     private static final Set<String> INSPECTING = Set.of("empty", "len", "kindIs", "kindOf", "typeOf", "typeIs");

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
  */
 record Expressions(Selection selection, Map<String, Object> functions, BiConsumer<String, Possible> included) {
 
-    Possible of(Pipeline pipeline, Scope scope) {
+    Possible of(Pipeline pipeline, TemplateScope scope) {
         var value = Possible.of(Go.Marker.NIL);
         for (var command : pipeline.commands()) {
             value = command(command, value, scope);
@@ -25,7 +25,7 @@ record Expressions(Selection selection, Map<String, Object> functions, BiConsume
         return value;
     }
 
-    private Possible command(Command command, Possible piped, Scope scope) {
+    private Possible command(Command command, Possible piped, TemplateScope scope) {
         var head = command.head();
         if (!command.hasArguments()) {
             return operand(head, scope);
@@ -109,7 +109,7 @@ record Expressions(Selection selection, Map<String, Object> functions, BiConsume
     }
 
     /** Evaluates {@code or} and {@code and}, which stop at the first argument that decides the result. */
-    private Possible firstThatIs(boolean truth, List<Operand> operands, Scope scope) {
+    private Possible firstThatIs(boolean truth, List<Operand> operands, TemplateScope scope) {
         var results = new ArrayList<Possible>();
         for (var n = 0; n < operands.size(); n++) {
             var value = operand(operands.get(n), scope.inner(results.isEmpty()));
@@ -124,14 +124,14 @@ record Expressions(Selection selection, Map<String, Object> functions, BiConsume
         return Possible.anyOf(results);
     }
 
-    private Possible operand(Operand operand, Scope scope) {
+    private Possible operand(Operand operand, TemplateScope scope) {
         var base = base(operand, scope);
         return operand.group() != null && operand.fields().isEmpty()
                 ? base
                 : selection.fields(operand, base, scope.certain()).from(operand);
     }
 
-    private Possible base(Operand operand, Scope scope) {
+    private Possible base(Operand operand, TemplateScope scope) {
         var token = operand.base();
         if (operand.group() != null) {
             var value = of(operand.group(), scope);
@@ -159,7 +159,7 @@ record Expressions(Selection selection, Map<String, Object> functions, BiConsume
         };
     }
 
-    Uses uses() {
-        return new Uses(selection.notes());
+    TemplateUses uses() {
+        return new TemplateUses(selection.notes());
     }
 }

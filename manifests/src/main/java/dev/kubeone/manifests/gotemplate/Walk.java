@@ -29,11 +29,11 @@ final class Walk {
 
     /** Returns the {@linkplain CheckedTemplate#outline outline}. */
     String with(Possible data) {
-        nodes(syntax.body(), Scope.of(data, true));
+        nodes(syntax.body(), TemplateScope.of(data, true));
         return outline.toString();
     }
 
-    private void nodes(List<Node> nodes, Scope scope) {
+    private void nodes(List<Node> nodes, TemplateScope scope) {
         for (var node : nodes) {
             if (node instanceof Text text) {
                 outline.append(text.text());
@@ -47,7 +47,7 @@ final class Walk {
         }
     }
 
-    private void action(Pipeline pipeline, Scope scope) {
+    private void action(Pipeline pipeline, TemplateScope scope) {
         var value = expressions.of(pipeline, scope);
         if (pipeline.variables().isEmpty()) {
             expressions.uses().written(value);
@@ -57,7 +57,7 @@ final class Walk {
         bind(pipeline, value, scope);
     }
 
-    private void branch(Branch branch, Scope scope) {
+    private void branch(Branch branch, TemplateScope scope) {
         var value = expressions.of(branch.pipeline(), scope);
         var ranges = branch.keyword().equals("range");
         var body = scope.inner(!ranges && !value.mayBe(false));
@@ -92,7 +92,7 @@ final class Walk {
     }
 
     /** The value goes to the last variable; a first one is the key of a range. */
-    private void bind(Pipeline pipeline, Possible value, Scope scope) {
+    private void bind(Pipeline pipeline, Possible value, TemplateScope scope) {
         var names = pipeline.variables();
         for (var n = 0; n < names.size(); n++) {
             var name = names.get(n);
@@ -108,7 +108,7 @@ final class Walk {
     /** Other calls may pass other data, so no edit may depend on this data alone. */
     private void call(String name, Possible data) {
         if (calls++ < MOST_CALLS && active.add(name)) {
-            nodes(syntax.definitions().getOrDefault(name, List.of()), Scope.of(data.opened(), false));
+            nodes(syntax.definitions().getOrDefault(name, List.of()), TemplateScope.of(data.opened(), false));
             active.remove(name);
         }
     }

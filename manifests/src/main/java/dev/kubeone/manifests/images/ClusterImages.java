@@ -5,8 +5,8 @@ import dev.kubeone.catalog.components.ComponentCatalog;
 import dev.kubeone.catalog.releases.KubernetesRelease;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.images.ClusterImage.Part;
-import dev.kubeone.manifests.rules.KubernetesVersion;
 import dev.kubeone.model.components.WantedComponents;
+import dev.kubeone.model.fields.VersionText;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,7 +51,7 @@ public final class ClusterImages {
      * @throws IllegalArgumentException if the version is not supported
      */
     public static Optional<String> unknownTagsWarning(String version) {
-        var plain = KubernetesVersion.trimmed(version);
+        var plain = VersionText.trimmed(version);
         return release(version).knowsImageTagsOf(version)
                 ? Optional.empty()
                 : Optional.of("the etcd, CoreDNS and pause tags of Kubernetes " + plain
@@ -109,7 +109,7 @@ public final class ClusterImages {
 
     /** The images that kubeadm and backups pull. With a custom registry, kubeadm omits the coredns/ path prefix. */
     private static List<ClusterImage> base(String version, String registry) {
-        var plain = KubernetesVersion.trimmed(version);
+        var plain = VersionText.trimmed(version);
         var tags = release(version).imageTagsOf(version);
         var from = registry.isEmpty() ? KubernetesReleases.REGISTRY : registry;
         var dns = registry.isEmpty() ? "/coredns/coredns:" : "/coredns:";

@@ -3,7 +3,6 @@ package dev.kubeone.manifests.loading;
 import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -123,7 +122,6 @@ final class AddonFiles {
     }
 
     static OperatorException failure(Path where, String why, String next, @Nullable Throwable cause) {
-        return new OperatorException(
-                new Failure(FailureKind.MANIFEST, "pack the addons", where.toString(), why, next), cause);
+        return new OperatorException(FailureKind.MANIFEST, "pack the addons", where.toString(), why, next, cause);
     }
 }

@@ -2,7 +2,7 @@ package dev.kubeone.manifests.loading;
 
 import dev.kubeone.manifests.gotemplate.CheckedTemplate;
 import dev.kubeone.manifests.gotemplate.TemplateDiagnostic;
-import dev.kubeone.manifests.reading.Problem;
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.manifests.reading.ReadResult;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.templates.AddonNames;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class AddonsCheck {
     private final Path manifestDirectory;
     private final Map<String, String> credentials;
-    private final List<Problem> problems = new ArrayList<>();
+    private final List<ManifestProblem> problems = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
     /** @param manifestDirectory the absolute path of the manifest's directory */
@@ -79,8 +79,9 @@ final class AddonsCheck {
                 .forEach(diagnostic -> warnings.add(problem(file, diagnostic).text()));
     }
 
-    private static Problem problem(String file, TemplateDiagnostic diagnostic) {
-        return new Problem(file, diagnostic.line(), diagnostic.column(), "", diagnostic.message(), diagnostic.hint());
+    private static ManifestProblem problem(String file, TemplateDiagnostic diagnostic) {
+        return new ManifestProblem(
+                file, diagnostic.line(), diagnostic.column(), "", diagnostic.message(), diagnostic.hint());
     }
 
     /** Returns the result with the collected diagnostics added. */

@@ -3,7 +3,6 @@ package dev.kubeone.manifests.loading;
 import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
@@ -13,8 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.profiles.ProfileFile;
 
 /**
  * Finds the long-lived AWS key for a cluster's controllers. They sign without a session token and cannot renew
@@ -41,8 +40,8 @@ final class AwsKeys {
     private static Map<String, String> ofProfile(String profile, Caller caller) {
         var config = file("AWS_CONFIG_FILE", "config", caller);
         var file = file("AWS_SHARED_CREDENTIALS_FILE", "credentials", caller);
-        var found = section(config, profile);
-        found.putAll(section(file, profile));
+        var found = section(config, ProfileFile.Type.CONFIGURATION, profile);
+        found.putAll(section(file, ProfileFile.Type.CREDENTIALS, profile));
         var hasKey = found.containsKey(ID) && !found.containsKey("AWS_SESSION_TOKEN");
         if (!hasKey && found.keySet().stream().anyMatch(name -> name.matches(TEMPORARY_SETTING))) {
             return Map.of();
@@ -68,30 +67,28 @@ final class AwsKeys {
     }
 
     /** Returns the profile's settings, with names in uppercase. */
-    private static Map<String, String> section(Path file, String profile) {
+    private static Map<String, String> section(Path file, ProfileFile.Type type, String profile) {
         var found = new TreeMap<String, String>();
-        var heading = Pattern.compile("\\[\\s*(profile\\s+)?" + Pattern.quote(profile) + "\\s*]");
-        var inside = false;
-        for (var line : lines(file)) {
-            var text = line.strip();
-            if (text.startsWith("[")) {
-                inside = heading.matcher(text).lookingAt();
-            } else if (inside && text.contains("=") && !text.startsWith("#")) {
-                var pair = text.split("=", 2);
-                found.put(pair[0].strip().toUpperCase(Locale.ROOT), pair[1].strip());
-            }
+        try {
+            ProfileFile.builder()
+                    .content(text(file))
+                    .type(type)
+                    .build()
+                    .profile(profile)
+                    .ifPresent(settings -> settings.properties()
+                            .forEach((name, value) -> found.put(name.toUpperCase(Locale.ROOT), value)));
+        } catch (IllegalArgumentException malformed) {
+            throw failure(file, String.valueOf(malformed.getMessage()), malformed);
         }
         return found;
     }
 
-    private static Iterable<String> lines(Path file) {
-        if (Files.notExists(file)) {
-            return List.of();
-        }
+    private static String text(Path file) {
         try {
-            var content = BoundedFile.read(file, LARGEST)
-                    .orElseThrow(() -> failure(file, "the file is larger than 1 MB", null));
-            return FileText.of(content).lines().toList();
+            return Files.notExists(file)
+                    ? ""
+                    : FileText.of(BoundedFile.read(file, LARGEST)
+                            .orElseThrow(() -> failure(file, "the file is larger than 1 MB", null)));
         } catch (FileRefusedException cause) {
             throw failure(file, "the file " + cause.getMessage(), cause);
         } catch (IOException cause) {
@@ -101,13 +98,12 @@ final class AwsKeys {
 
     private static OperatorException failure(Path file, String why, @Nullable Throwable cause) {
         return new OperatorException(
-                new Failure(
-                        FailureKind.CREDENTIALS,
-                        "find credentials for aws",
-                        file.toString(),
-                        why,
-                        "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or set AWS_SHARED_CREDENTIALS_FILE to the"
-                                + " credentials file"),
+                FailureKind.CREDENTIALS,
+                "find credentials for aws",
+                file.toString(),
+                why,
+                "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or set AWS_SHARED_CREDENTIALS_FILE to the"
+                        + " credentials file",
                 cause);
     }
 }

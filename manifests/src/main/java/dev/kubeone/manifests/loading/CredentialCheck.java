@@ -10,7 +10,6 @@ import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.Addons;
@@ -148,6 +147,6 @@ public final class CredentialCheck {
 
     private static OperatorException failure(
             String action, String where, String why, String next, @Nullable Throwable cause) {
-        return new OperatorException(new Failure(FailureKind.CREDENTIALS, action, where, why, next), cause);
+        return new OperatorException(FailureKind.CREDENTIALS, action, where, why, next, cause);
     }
 }

@@ -18,6 +18,7 @@ import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.imports.Imported;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,13 +97,13 @@ public final class ImportedManifest {
                 FileText.of(ManifestSource.content(source.file(), source.directory())), false, source.file());
         if (manifest.draft
                 .get(YamlPlace.of("apiVersion"))
-                .filter(YamlScalar.text(ClusterFields.API_VERSION)::same)
+                .filter(YamlScalar.text(KubeOneCluster.API_VERSION)::same)
                 .isEmpty()) {
             throw new OperatorException(
                     FailureKind.MANIFEST,
                     "read the manifest",
                     source.file(),
-                    "its apiVersion is not " + ClusterFields.API_VERSION,
+                    "its apiVersion is not " + KubeOneCluster.API_VERSION,
                     "convert it first: kubeone-client config migrate -m " + source.file());
         }
         return manifest;

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.loading;
 
-import dev.kubeone.manifests.reading.Problem;
+import dev.kubeone.manifests.reading.ManifestProblem;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -13,8 +13,8 @@ public final class ManifestRefusedException extends RuntimeException {
         super(refusals.stream().map(Throwable::getMessage).collect(Collectors.joining("\n")));
     }
 
-    public ManifestRefusedException(String file, List<Problem> problems, List<String> warnings) {
-        super(problems.stream().map(Problem::text).collect(Collectors.joining("\n"))
+    public ManifestRefusedException(String file, List<ManifestProblem> problems, List<String> warnings) {
+        super(problems.stream().map(ManifestProblem::text).collect(Collectors.joining("\n"))
                 + "\n"
                 + warnings.stream().map(warning -> "warning: " + warning + "\n").collect(Collectors.joining())
                 + file

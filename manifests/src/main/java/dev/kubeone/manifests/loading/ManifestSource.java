@@ -4,7 +4,6 @@ import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.manifests.reading.ReadResult;
 import dev.kubeone.manifests.terraform.TerraformFile;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.ManifestPaths;
@@ -104,12 +103,11 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
         }
         if (reading.manifest().controlPlane().hosts().isEmpty()) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.MANIFEST,
-                            "read the manifest",
-                            file,
-                            "this version cannot provision machines for controlPlane.nodeSets",
-                            "list the hosts under controlPlane.hosts; for a running cluster, use kubeone-client config import -m FILE --host ADDRESS"));
+                    FailureKind.MANIFEST,
+                    "read the manifest",
+                    file,
+                    "this version cannot provision machines for controlPlane.nodeSets",
+                    "list the hosts under controlPlane.hosts; for a running cluster, use kubeone-client config import -m FILE --host ADDRESS");
         }
         return new ManifestFile(
                 ManifestPaths.absolute(reading.manifest(), folder()),
@@ -144,13 +142,13 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
                 .max(Comparator.comparingInt(
                         field -> bundle.named().text(field).map(String::length).orElse(0)))
                 .orElse("");
-        throw new OperatorException(new Failure(
+        throw new OperatorException(
                 FailureKind.MANIFEST,
                 "pack the referenced files",
                 file,
                 "addons and referenced files total " + bundle.size() + " bytes when packed, which exceeds the limit of "
                         + limit,
-                "reduce their size; the largest file is referenced by " + largest));
+                "reduce their size; the largest file is referenced by " + largest);
     }
 
     static byte[] content(String file, Path directory) {
@@ -172,7 +170,6 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
 
     private static OperatorException unreadable(String file, String why, Throwable cause) {
         return new OperatorException(
-                new Failure(FailureKind.MANIFEST, "read the manifest", file, why, "specify the manifest with -m FILE"),
-                cause);
+                FailureKind.MANIFEST, "read the manifest", file, why, "specify the manifest with -m FILE", cause);
     }
 }

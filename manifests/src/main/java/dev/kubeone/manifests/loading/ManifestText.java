@@ -2,7 +2,6 @@ package dev.kubeone.manifests.loading;
 
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
@@ -48,12 +47,11 @@ public final class ManifestText {
         } catch (IOException cause) {
             var why = cause.getClass().getSimpleName() + ": " + cause.getMessage();
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.MANIFEST,
-                            "write the manifest",
-                            file,
-                            why,
-                            "the file is unchanged; omit --in-place to print the result to standard output"),
+                    FailureKind.MANIFEST,
+                    "write the manifest",
+                    file,
+                    why,
+                    "the file is unchanged; omit --in-place to print the result to standard output",
                     cause);
         }
     }

@@ -1,6 +1,5 @@
 package dev.kubeone.manifests.loading;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -61,12 +60,11 @@ record OutgoingValues(Map<String, String> variables) {
             return AllowedReferences.of(variables);
         } catch (IllegalArgumentException invalid) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "read the allowed references",
-                            "",
-                            String.valueOf(invalid.getMessage()),
-                            "correct the variable"),
+                    FailureKind.USAGE,
+                    "read the allowed references",
+                    "",
+                    String.valueOf(invalid.getMessage()),
+                    "correct the variable",
                     invalid);
         }
     }

@@ -1,12 +1,11 @@
 package dev.kubeone.manifests.loading;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.manifests.credentials.CredentialCatalog;
 import dev.kubeone.manifests.credentials.CredentialSources;
 import dev.kubeone.manifests.credentials.CredentialSources.Role;
 import dev.kubeone.manifests.credentials.Credentials;
 import dev.kubeone.model.components.WantedComponents;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import java.util.Map;
@@ -16,8 +15,6 @@ import java.util.function.UnaryOperator;
 /** Credentials found on this machine, keyed by consumer. {@code toString} never includes a value. */
 final class ProviderSecrets {
     static final ProviderSecrets NONE = new ProviderSecrets(Map.of());
-
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /** Values keyed by the names defined in {@link FileBundle}. */
     private final Map<String, String> values;
@@ -88,11 +85,8 @@ final class ProviderSecrets {
     }
 
     private static String json(Map<String, String> credentials) {
-        try {
-            return JSON.writeValueAsString(credentials);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not serialize the credentials", e);
-        }
+
+        return Json.text(credentials);
     }
 
     @Override

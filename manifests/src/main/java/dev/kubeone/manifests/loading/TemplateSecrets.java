@@ -7,7 +7,6 @@ import dev.kubeone.manifests.credentials.CredentialsFile;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.templates.TemplateFunctions;
 import dev.kubeone.manifests.templates.TemplateInputs;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.Addons;
@@ -141,6 +140,6 @@ final class TemplateSecrets {
 
     private static OperatorException failure(String why, String next) {
         return new OperatorException(
-                new Failure(FailureKind.CREDENTIALS, "read the credentials", "the credentials file", why, next));
+                FailureKind.CREDENTIALS, "read the credentials", "the credentials file", why, next);
     }
 }

@@ -1,10 +1,10 @@
 package dev.kubeone.manifests.reading;
 
-import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.schema.BooleanValue;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlPath;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class Beta3 {
     private Node converted(Node root) {
         Node version = Trees.get(root, "apiVersion").orElseThrow();
         Node named =
-                Trees.put(root, List.of("apiVersion"), Trees.text(ClusterFields.API_VERSION, version.getStartMark()));
+                Trees.put(root, List.of("apiVersion"), Trees.text(KubeOneCluster.API_VERSION, version.getStartMark()));
         Node top = gone(named, List.of(), "helmReleases", "Move each release to addons.addons as a helmRelease item");
         Node runtime = gone(top, List.of("containerRuntime"), "docker", "Use containerd.registries");
         return deviceOwnership(addons(cilium(workers(features(runtime)))));

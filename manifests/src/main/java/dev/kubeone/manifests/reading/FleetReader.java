@@ -56,10 +56,10 @@ public final class FleetReader {
         return fleet;
     }
 
-    public List<Problem> problems() {
+    public List<ManifestProblem> problems() {
         return diagnostics.problems().stream()
-                .map(found ->
-                        new Problem(file, found.line(), found.column(), found.path(), found.message(), found.hint()))
+                .map(found -> new ManifestProblem(
+                        file, found.line(), found.column(), found.path(), found.message(), found.hint()))
                 .toList();
     }
 

@@ -1,12 +1,12 @@
 package dev.kubeone.manifests.reading;
 
-import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.migration.ManifestVersion;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.DisplayValue;
 import dev.kubeone.manifests.schema.Suggestions;
 import dev.kubeone.manifests.schema.Trees;
 import dev.kubeone.manifests.schema.YamlPath;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,8 +43,8 @@ final class Header {
             diagnostics.problem(YamlPath.ROOT, root, "the file must contain a YAML mapping", "");
             return false;
         }
-        boolean version = check(mapping, "apiVersion", ClusterFields.API_VERSION, diagnostics);
-        boolean kind = check(mapping, "kind", ClusterFields.KIND, diagnostics);
+        boolean version = check(mapping, "apiVersion", KubeOneCluster.API_VERSION, diagnostics);
+        boolean kind = check(mapping, "kind", KubeOneCluster.KIND, diagnostics);
         return version && kind;
     }
 

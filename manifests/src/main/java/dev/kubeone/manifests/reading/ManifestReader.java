@@ -97,7 +97,7 @@ public final class ManifestReader {
     public ReadResult read(BiConsumer<KubeOneCluster, Diagnostics> further) {
         return text.map(manifest -> read(manifest, further))
                 .orElseGet(() -> ReadResult.refused(
-                        new Problem(name, 1, 1, "", "the file is not valid UTF-8", "Save it as UTF-8")));
+                        new ManifestProblem(name, 1, 1, "", "the file is not valid UTF-8", "Save it as UTF-8")));
     }
 
     private ReadResult read(String manifest, BiConsumer<KubeOneCluster, Diagnostics> further) {
@@ -161,7 +161,7 @@ public final class ManifestReader {
                 .map(node -> manifest(node, newer, diagnostics));
         cluster.filter(any -> diagnostics.problems().isEmpty()).ifPresent(valid -> further.accept(valid, diagnostics));
         SourceLocations places = new SourceLocations(name, overlay.terraform().name());
-        List<Problem> problems = diagnostics.problems().stream()
+        List<ManifestProblem> problems = diagnostics.problems().stream()
                 .filter(places.first())
                 .map(places::problem)
                 .map(problem -> overlay.terraform().name().isEmpty() ? TerraformHints.advised(problem) : problem)

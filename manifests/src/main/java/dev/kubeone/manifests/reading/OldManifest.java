@@ -19,8 +19,8 @@ final class OldManifest {
 
     static ReadResult refused(MigrationRefusedException refused, String file) {
         return ReadResult.refused(refused.obstacles().stream()
-                .map(o -> new Problem(file, o.line(), o.column(), o.path(), o.message(), o.hint()))
-                .toArray(Problem[]::new));
+                .map(o -> new ManifestProblem(file, o.line(), o.column(), o.path(), o.message(), o.hint()))
+                .toArray(ManifestProblem[]::new));
     }
 
     private static List<String> warnings(Migrated migrated, String file) {

@@ -10,12 +10,16 @@ import org.jspecify.annotations.Nullable;
 public final class ReadResult {
     private final @Nullable KubeOneCluster marked;
     private final @Nullable KubeOneCluster manifest;
-    private final List<Problem> problems;
+    private final List<ManifestProblem> problems;
     private final List<String> warnings;
     private final SecretLeaves secrets;
 
     /** @param marked the manifest with a placeholder for each inline secret, or null if there are problems */
-    ReadResult(@Nullable KubeOneCluster marked, List<Problem> problems, List<String> warnings, SecretLeaves secrets) {
+    ReadResult(
+            @Nullable KubeOneCluster marked,
+            List<ManifestProblem> problems,
+            List<String> warnings,
+            SecretLeaves secrets) {
         this.marked = marked;
         this.manifest = marked == null ? null : secrets.replaced(marked, secret -> ManifestReader.UNSEALED);
         this.problems = List.copyOf(problems);
@@ -23,12 +27,12 @@ public final class ReadResult {
         this.secrets = secrets;
     }
 
-    static ReadResult refused(Problem... problems) {
+    static ReadResult refused(ManifestProblem... problems) {
         return new ReadResult(null, List.of(problems), List.of(), new SecretLeaves());
     }
 
     /** Returns a copy with different problems and warnings. */
-    public ReadResult withDiagnostics(List<Problem> others, List<String> warned) {
+    public ReadResult withDiagnostics(List<ManifestProblem> others, List<String> warned) {
         return new ReadResult(marked, others, warned, secrets);
     }
 
@@ -52,7 +56,7 @@ public final class ReadResult {
     }
 
     /** Returns all problems in file order. */
-    public List<Problem> problems() {
+    public List<ManifestProblem> problems() {
         return problems;
     }
 

@@ -1,12 +1,10 @@
 package dev.kubeone.manifests.reading;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,9 +15,6 @@ import java.util.function.UnaryOperator;
 /** Stores the inline secrets of a manifest. Each secret is replaced in the manifest by a placeholder. */
 final class SecretLeaves {
     private static final String MARK = ManifestReader.UNSEALED + "-";
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-            .build();
 
     private final List<String> secrets = new ArrayList<>();
 
@@ -38,15 +33,12 @@ final class SecretLeaves {
         if (secrets.isEmpty()) {
             return marked;
         }
-        try {
-            Map<String, String> changed = new HashMap<>();
-            for (String secret : secrets) {
-                changed.put(MARK + changed.size(), change.apply(secret));
-            }
-            return JSON.treeToValue(replaced(JSON.valueToTree(marked), changed), KubeOneCluster.class);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not convert the parsed manifest to or from JSON", e);
+
+        Map<String, String> changed = new HashMap<>();
+        for (String secret : secrets) {
+            changed.put(MARK + changed.size(), change.apply(secret));
         }
+        return Json.MAPPER.convertValue(replaced(Json.MAPPER.valueToTree(marked), changed), KubeOneCluster.class);
     }
 
     private static JsonNode replaced(JsonNode node, Map<String, String> changed) {

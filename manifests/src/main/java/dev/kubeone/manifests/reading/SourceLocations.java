@@ -19,10 +19,10 @@ record SourceLocations(String manifest, String other) {
         return f -> own(f) || reported.add(f.line() + ":" + f.column() + ":" + f.origin() + ":" + f.message());
     }
 
-    Problem problem(Diagnostic f) {
+    ManifestProblem problem(Diagnostic f) {
         return own(f)
-                ? new Problem(manifest, f.line(), f.column(), f.path(), f.message(), f.hint())
-                : new Problem(file(f), f.line(), f.column(), f.origin(), f.message() + becomes(f), f.hint());
+                ? new ManifestProblem(manifest, f.line(), f.column(), f.path(), f.message(), f.hint())
+                : new ManifestProblem(file(f), f.line(), f.column(), f.origin(), f.message() + becomes(f), f.hint());
     }
 
     String warning(Diagnostic f) {

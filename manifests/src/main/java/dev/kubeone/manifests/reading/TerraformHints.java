@@ -12,11 +12,11 @@ final class TerraformHints {
     private TerraformHints() {}
 
     /** Returns the problem, with the hint added if it applies. */
-    static Problem advised(Problem problem) {
+    static ManifestProblem advised(ManifestProblem problem) {
         String advice = ADVICE.get(problem.path());
         return advice == null || !problem.message().equals("is missing")
                 ? problem
-                : new Problem(
+                : new ManifestProblem(
                         problem.file(), problem.line(), problem.column(), problem.path(), problem.message(), advice);
     }
 }

@@ -1,10 +1,10 @@
 package dev.kubeone.manifests.reference;
 
-import dev.kubeone.manifests.schema.Block;
-import dev.kubeone.manifests.schema.Field;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.MapOf;
+import dev.kubeone.manifests.schema.MultiLine;
 import dev.kubeone.manifests.schema.Shape;
+import dev.kubeone.manifests.schema.ShapeField;
 import dev.kubeone.manifests.schema.YamlPath;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,7 +38,7 @@ final class ExampleLines {
 
     private void fields(Shape<?> shape, YamlPath path, String indent, boolean inUse) {
         String dash = indent;
-        for (Field<?> field : shape.fields()) {
+        for (ShapeField field : shape.fields()) {
             YamlPath place = path.child(field.name());
             boolean active = inUse && used.test(place.pattern());
             if (active || unused) {
@@ -48,7 +48,7 @@ final class ExampleLines {
         }
     }
 
-    private void field(Field<?> field, YamlPath path, String indent, boolean active) {
+    private void field(ShapeField field, YamlPath path, String indent, boolean active) {
         String plain = indent.replace('-', ' ');
         comment(field, plain, active);
         Shape<?> inner = Shape.in(field.type());
@@ -67,8 +67,8 @@ final class ExampleLines {
         }
     }
 
-    private void leaf(Field<?> field, String indent, boolean active) {
-        if (field.type() instanceof Block) {
+    private void leaf(ShapeField field, String indent, boolean active) {
+        if (field.type() instanceof MultiLine) {
             line(indent + field.name() + ": |", active);
             String inside = indent.replace('-', ' ') + "  ";
             ExampleCertificate.PEM.lines().forEach(text -> line(inside + text, active));
@@ -77,7 +77,7 @@ final class ExampleLines {
         }
     }
 
-    private void comment(Field<?> field, String indent, boolean active) {
+    private void comment(ShapeField field, String indent, boolean active) {
         String fallback = field.defaultText().isEmpty() ? "" : " Default: " + field.defaultText() + ".";
         String text = (field.meaning() + fallback).replace("`", "");
         StringBuilder line = new StringBuilder();
@@ -95,7 +95,7 @@ final class ExampleLines {
         lines.add((active ? "" : "#") + text);
     }
 
-    private static String value(Field<?> field) {
+    private static String value(ShapeField field) {
         String value = ExampleValue.of(field);
         return value.isEmpty() ? "\"\"" : value;
     }

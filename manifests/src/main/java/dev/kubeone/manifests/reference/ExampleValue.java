@@ -1,17 +1,17 @@
 package dev.kubeone.manifests.reference;
 
-import dev.kubeone.manifests.schema.Block;
 import dev.kubeone.manifests.schema.BooleanValue;
 import dev.kubeone.manifests.schema.Choice;
-import dev.kubeone.manifests.schema.Field;
+import dev.kubeone.manifests.schema.MultiLine;
 import dev.kubeone.manifests.schema.Shape;
+import dev.kubeone.manifests.schema.ShapeField;
 
 /** Provides example values for manifest fields. */
 final class ExampleValue {
     private ExampleValue() {}
 
     /** Returns the field's example, or one derived from its type or default, or "" if there is none. */
-    static String of(Field<?> field) {
+    static String of(ShapeField field) {
         if (!field.example().isEmpty()) {
             return field.example();
         }
@@ -29,6 +29,6 @@ final class ExampleValue {
             return choice.words().get(0);
         }
         boolean empty = field.type() instanceof Shape<?> shape && shape.fields().isEmpty();
-        return field.type() instanceof Block ? "|" : empty ? "{}" : "";
+        return field.type() instanceof MultiLine ? "|" : empty ? "{}" : "";
     }
 }

@@ -8,19 +8,19 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.manifests.fields.ClusterFields;
-import dev.kubeone.manifests.fields.UpstreamFields;
-import dev.kubeone.manifests.rules.NumberCheck;
 import dev.kubeone.manifests.schema.BooleanValue;
 import dev.kubeone.manifests.schema.Choice;
-import dev.kubeone.manifests.schema.Field;
 import dev.kubeone.manifests.schema.FreeMap;
-import dev.kubeone.manifests.schema.LargeNumber;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.MapOf;
 import dev.kubeone.manifests.schema.Shape;
+import dev.kubeone.manifests.schema.ShapeField;
 import dev.kubeone.manifests.schema.Type;
+import dev.kubeone.manifests.schema.UpstreamFields;
 import dev.kubeone.manifests.schema.WholeNumber;
 import dev.kubeone.manifests.schema.YamlPath;
+import dev.kubeone.model.fields.NumberCheck;
+import dev.kubeone.model.manifest.KubeOneCluster;
 import java.io.UncheckedIOException;
 
 /**
@@ -47,7 +47,7 @@ public final class ManifestSchema {
     private static ObjectNode schema() {
         ObjectNode schema = NODES.objectNode();
         schema.put("$schema", "http://json-schema.org/draft-07/schema#");
-        schema.put("title", ClusterFields.KIND + " " + ClusterFields.API_VERSION);
+        schema.put("title", KubeOneCluster.KIND + " " + KubeOneCluster.API_VERSION);
         schema.setAll(of(ClusterFields.SHAPE, YamlPath.ROOT));
         schema.put("type", "object");
         return schema;
@@ -85,10 +85,7 @@ public final class ManifestSchema {
             return typed("boolean");
         }
         if (type instanceof WholeNumber number) {
-            return range(typed("integer"), number);
-        }
-        if (type instanceof LargeNumber) {
-            return typed("integer");
+            return number.large() ? typed("integer") : range(typed("integer"), number.check());
         }
         if (type instanceof FreeMap) {
             return typed("object");
@@ -96,14 +93,9 @@ public final class ManifestSchema {
         return NODES.objectNode().set("type", types("string", "number", "null"));
     }
 
-    private static ObjectNode range(ObjectNode node, WholeNumber number) {
-        if (number.check() instanceof NumberCheck check) {
-            node.put("minimum", check.least());
-            if (check.most() < Integer.MAX_VALUE) {
-                node.put("maximum", check.most());
-            }
-        }
-        return node;
+    private static ObjectNode range(ObjectNode node, NumberCheck check) {
+        node.put("minimum", check.least());
+        return check.most() < Long.MAX_VALUE ? node.put("maximum", check.most()) : node;
     }
 
     private static ObjectNode shape(Shape<?> shape, YamlPath path) {
@@ -111,7 +103,7 @@ public final class ManifestSchema {
         node.put("additionalProperties", false);
         ObjectNode properties = node.putObject("properties");
         ArrayNode required = NODES.arrayNode();
-        for (Field<?> field : shape.fields()) {
+        for (ShapeField field : shape.fields()) {
             properties.set(field.name(), field(field, path.child(field.name())));
             if (field.required()) {
                 required.add(field.name());
@@ -121,7 +113,7 @@ public final class ManifestSchema {
         return required.isEmpty() ? node : node.set("required", required);
     }
 
-    private static ObjectNode field(Field<?> field, YamlPath path) {
+    private static ObjectNode field(ShapeField field, YamlPath path) {
         ObjectNode node = NODES.objectNode();
         node.put("description", description(field));
         node.setAll(of(field.type(), path));
@@ -136,7 +128,7 @@ public final class ManifestSchema {
         return node;
     }
 
-    private static String description(Field<?> field) {
+    private static String description(ShapeField field) {
         StringBuilder text = new StringBuilder(field.meaning().replace("`", ""));
         String expects = field.type().expects();
         boolean said =

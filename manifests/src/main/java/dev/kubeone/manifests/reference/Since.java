@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.reference;
 
-import dev.kubeone.manifests.fields.UpstreamFields;
+import dev.kubeone.manifests.schema.UpstreamFields;
 
 /** Determines the manifest version that introduced a field. */
 final class Since {

@@ -1,6 +1,7 @@
 package dev.kubeone.manifests.rules;
 
 import dev.kubeone.manifests.schema.Diagnostics;
+import dev.kubeone.model.fields.TextCheck;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.manifest.KubeOneCluster;

@@ -2,6 +2,7 @@ package dev.kubeone.manifests.rules;
 
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.DisplayValue;
+import dev.kubeone.model.fields.TextCheck;
 import dev.kubeone.model.manifest.ControlPlaneComponents;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -145,7 +146,8 @@ final class FeatureRules {
         ControlPlaneComponents.Etcd etcd = cluster.controlPlaneComponents().etcd();
         String retention = etcd.autoCompactionRetention();
         boolean number = retention.matches("[0-9]{1,15}");
-        boolean good = etcd.autoCompactionMode().equals("revision") ? number : number || Quantities.duration(retention);
+        boolean good =
+                etcd.autoCompactionMode().equals("revision") ? number : number || TextCheck.DURATION.holds(retention);
         if (!etcd.autoCompactionMode().isEmpty() && !good && !diagnostics.unreadWithin("controlPlaneComponents.etcd")) {
             diagnostics.problem(
                     "controlPlaneComponents.etcd" + (retention.isEmpty() ? "" : ".autoCompactionRetention"),

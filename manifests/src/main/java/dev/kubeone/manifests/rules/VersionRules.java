@@ -3,6 +3,7 @@ package dev.kubeone.manifests.rules;
 import dev.kubeone.catalog.releases.KubernetesRelease;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.schema.Diagnostics;
+import dev.kubeone.model.fields.VersionText;
 import dev.kubeone.model.manifest.DrainPolicy.Then;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.UpgradeGates;
@@ -65,7 +66,7 @@ final class VersionRules {
 
     private static String hint(String version, List<String> supported) {
         String known = "Use a stable version of " + String.join(", ", supported);
-        return isOlder(KubernetesVersion.minor(version), OLDEST)
+        return isOlder(VersionText.minor(version), OLDEST)
                 ? known + ". If the cluster runs " + version + ", upgrade it to " + OLDEST
                         + " one minor release at a time with tools that support those releases, or install a new"
                         + " cluster and migrate the workloads"
@@ -73,7 +74,7 @@ final class VersionRules {
     }
 
     private static boolean isOlder(String minor, String oldest) {
-        return KubernetesVersion.wellFormed(minor + ".0") && number(minor) < number(oldest);
+        return VersionText.wellFormed(minor + ".0") && number(minor) < number(oldest);
     }
 
     // Encodes 1.14 as 1000014.

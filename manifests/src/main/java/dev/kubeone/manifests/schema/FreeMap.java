@@ -22,12 +22,8 @@ import org.yaml.snakeyaml.resolver.Resolver;
  * @param helm whether to read it as Helm does: a null removes a default, and {@code 0644} is a number
  */
 public record FreeMap(boolean helm) implements Type<Map<String, Object>> {
-    private static final Secret SECRET = new Secret(true);
+    private static final SecretText SECRET = new SecretText(true);
     private static final Resolver RESOLVER = new Resolver();
-
-    public FreeMap() {
-        this(false);
-    }
 
     @Override
     public Map<String, Object> read(Node node, YamlPath path, Diagnostics diagnostics) {

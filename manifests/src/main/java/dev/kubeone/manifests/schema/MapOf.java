@@ -1,5 +1,6 @@
 package dev.kubeone.manifests.schema;
 
+import dev.kubeone.model.fields.TextCheck;
 import dev.kubeone.model.secret.SecretHeuristics;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,7 +9,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /** A map from arbitrary keys to values of one type. */
-public record MapOf<T>(Check<String> keys, Type<T> value) implements Type<Map<String, T>> {
+public record MapOf<T>(TextCheck keys, Type<T> value) implements Type<Map<String, T>> {
     @Override
     public Map<String, T> read(Node node, YamlPath path, Diagnostics diagnostics) {
         if (!(node instanceof MappingNode mapping)) {

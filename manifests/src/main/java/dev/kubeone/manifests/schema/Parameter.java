@@ -1,23 +1,23 @@
 package dev.kubeone.manifests.schema;
 
+import dev.kubeone.model.fields.TextCheck;
 import dev.kubeone.model.secret.SecretHeuristics;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /** A template parameter. A value that looks like a secret, based on its key or content, is replaced by a reference. */
 public record Parameter() implements Type<String> {
-    private static final Check<String> ANY = new AnyText();
 
     @Override
     public Type<String> under(String key) {
-        return SecretHeuristics.inKey(key) ? new Secret(true) : this;
+        return SecretHeuristics.inKey(key) ? new SecretText(true) : this;
     }
 
     @Override
     public String read(Node node, YamlPath path, Diagnostics diagnostics) {
         return node instanceof ScalarNode scalar && SecretHeuristics.inText(scalar.getValue())
-                ? new Secret(true).literal(scalar, path, diagnostics)
-                : new Text(ANY).read(node, path, diagnostics);
+                ? new SecretText(true).literal(scalar, path, diagnostics)
+                : new Text(TextCheck.ANY).read(node, path, diagnostics);
     }
 
     @Override
@@ -27,11 +27,11 @@ public record Parameter() implements Type<String> {
 
     @Override
     public String label() {
-        return ANY.label();
+        return "text";
     }
 
     @Override
     public String expects() {
-        return ANY.expects();
+        return TextCheck.ANY.expects();
     }
 }

@@ -1,6 +1,5 @@
 package dev.kubeone.manifests.schema;
 
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -57,29 +56,5 @@ public final class Scalars {
     /** Uses the smallest type that fits, as JSON parsers do. */
     private static Object number(long value) {
         return value == (int) value ? (Object) (int) value : (Object) value;
-    }
-
-    /**
-     * Parses a number that matches {@code decimal} and passes the check. Otherwise reports a problem and returns null.
-     */
-    static <N> @Nullable N number(
-            Node node,
-            YamlPath path,
-            Diagnostics diagnostics,
-            Pattern decimal,
-            Function<String, N> parse,
-            Check<N> check) {
-        String text = node instanceof ScalarNode scalar ? scalar.getValue() : "";
-        boolean formed = decimal.matcher(text).matches();
-        if (formed && Tag.INT.equals(node.getTag()) && check.holds(parse.apply(text))) {
-            return parse.apply(text);
-        }
-        boolean quoted = formed && Tag.STR.equals(node.getTag());
-        diagnostics.problem(
-                path,
-                node,
-                "expected " + check.expects() + ", got " + found(node),
-                quoted ? "Remove the quotes around the number" : check.hint());
-        return null;
     }
 }

@@ -1,10 +1,11 @@
 package dev.kubeone.manifests.schema;
 
+import dev.kubeone.model.fields.TextCheck;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /** A validated string, which is a single line unless its check allows more. An empty string counts as absent. */
-public record Text(Check<String> check) implements Type<String> {
+public record Text(TextCheck check) implements Type<String> {
     @Override
     public String read(Node node, YamlPath path, Diagnostics diagnostics) {
         if (!(node instanceof ScalarNode scalar) || Scalars.isNull(node)) {

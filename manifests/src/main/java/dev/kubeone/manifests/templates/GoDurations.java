@@ -1,30 +1,23 @@
 package dev.kubeone.manifests.templates;
 
 import dev.kubeone.manifests.gotemplate.Go;
+import dev.kubeone.model.fields.DurationText;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** Formats the durations of a manifest as Go prints them, such as "1h30m0s" for "90m". */
 final class GoDurations {
-    private static final Pattern PART = Pattern.compile("([0-9.]+)(ns|us|µs|ms|s|m|h)");
+
     private static final long SECOND = 1_000_000_000;
     private static final long MINUTE = 60 * SECOND;
     private static final long HOUR = 60 * MINUTE;
-    private static final Map<String, Long> NANOSECONDS =
-            Map.of("ns", 1L, "us", 1_000L, "µs", 1_000L, "ms", 1_000_000L, "s", SECOND, "m", MINUTE, "h", HOUR);
 
     private GoDurations() {}
 
     /** @param written a valid duration, or "" for zero */
     static Go.Named of(String written) {
-        var text = text(PART.matcher(written)
-                .results()
-                .map(part -> new BigDecimal(part.group(1))
-                        .multiply(BigDecimal.valueOf(NANOSECONDS.getOrDefault(part.group(2), 0L))))
-                .mapToLong(BigDecimal::longValue)
-                .sum());
+        var text = text(DurationText.of(written).toNanos());
         var itself = new Go.Method("%s", text);
         return new Go.Named(text, Map.of("Duration", itself, "String", itself));
     }

@@ -1,10 +1,10 @@
 package dev.kubeone.manifests.templates;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.kubeone.manifests.gotemplate.Go;
+import dev.kubeone.model.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,7 +12,6 @@ import java.util.Set;
 /** Encodes template data as Go's encoding/json encodes KubeOne's types. */
 final class GoJson {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    private static final JsonMapper JSON = new JsonMapper();
 
     /** The fields that are encoded even if they are empty. */
     private static final Set<String> ALWAYS = Set.of(("caFile cidr configFilePath customEncryptionConfiguration"
@@ -50,6 +49,8 @@ final class GoJson {
                     ? NODES.nullNode()
                     : NODES.arrayNode().addAll(list.stream().map(GoJson::tree).toList());
         }
-        return value instanceof Go.Marker || value instanceof Go.Struct ? NODES.nullNode() : JSON.valueToTree(value);
+        return value instanceof Go.Marker || value instanceof Go.Struct
+                ? NODES.nullNode()
+                : Json.MAPPER.valueToTree(value);
     }
 }

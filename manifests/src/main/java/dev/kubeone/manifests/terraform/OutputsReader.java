@@ -118,7 +118,7 @@ final class OutputsReader {
             // The parser's message may quote the input, which may contain secrets.
             report(e.getLocation() == null ? start() : at(e.getLocation()), Failures.text(e), Failures.HINT);
         } catch (TooLargeException e) {
-            report(at(e.location()), "the outputs contain more than " + JsonTree.MOST_NODES + " values", "");
+            report(at(e.location()), "the outputs contain more than " + TerraformJson.MOST_NODES + " values", "");
         } catch (IOException e) {
             report(start(), "is not valid JSON", Failures.HINT);
         }
@@ -172,7 +172,7 @@ final class OutputsReader {
             json.nextToken();
             if (value) {
                 YamlPath path = YamlPath.ROOT.child(name).child("value");
-                values.put(output, new JsonTree(json, sensitive.contains(name), diagnostics).read(path));
+                values.put(output, new TerraformJson(json, sensitive.contains(name), diagnostics).read(path));
                 found = true;
             } else {
                 json.skipChildren();

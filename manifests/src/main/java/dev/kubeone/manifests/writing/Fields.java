@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.kubeone.manifests.schema.Field;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.MapOf;
-import dev.kubeone.manifests.schema.Secret;
+import dev.kubeone.manifests.schema.SecretText;
 import dev.kubeone.manifests.schema.Shape;
+import dev.kubeone.manifests.schema.ShapeField;
 import dev.kubeone.manifests.schema.Type;
 import java.util.Collection;
 
@@ -34,7 +34,7 @@ record Fields(boolean masks) {
         if (!masks) {
             return data;
         }
-        if (type instanceof Secret && data.isTextual()) {
+        if (type instanceof SecretText && data.isTextual()) {
             return TextNode.valueOf(Masks.secret(data.textValue()));
         }
         return Masks.unknown(data);
@@ -46,7 +46,7 @@ record Fields(boolean masks) {
 
     private JsonNode fields(Shape<?> shape, JsonNode data) {
         ObjectNode result = JsonNodeFactory.instance.objectNode();
-        for (Field<?> field : shape.fields()) {
+        for (ShapeField field : shape.fields()) {
             JsonNode value = data.path(field.name());
             if (!value.isMissingNode() && !value.isNull()) {
                 JsonNode written = of(field.type(), value);
@@ -59,7 +59,7 @@ record Fields(boolean masks) {
     }
 
     /** Returns whether omitting the field would change the manifest. */
-    private static boolean isSignificant(Field<?> field, JsonNode value) {
+    private static boolean isSignificant(ShapeField field, JsonNode value) {
         if (value.isTextual()) {
             return !value.textValue().isEmpty();
         }

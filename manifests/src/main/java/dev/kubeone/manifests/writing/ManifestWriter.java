@@ -1,6 +1,5 @@
 package dev.kubeone.manifests.writing;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.manifests.fields.ClusterFields;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.KubeOneCluster;
 
@@ -76,10 +76,7 @@ public final class ManifestWriter {
     }
 
     private static String write(ObjectMapper mapper, JsonNode tree) {
-        try {
-            return mapper.writeValueAsString(tree);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not serialize the manifest", e);
-        }
+
+        return Json.text(mapper, tree);
     }
 }

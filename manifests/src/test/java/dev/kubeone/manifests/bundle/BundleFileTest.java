@@ -3,7 +3,7 @@ package dev.kubeone.manifests.bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kubeone.model.facts.HostFacts;
+import dev.kubeone.catalog.os.BundleSystem;
 import dev.kubeone.model.failure.OperatorException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -125,11 +125,9 @@ class BundleFileTest {
 
     @Test
     void systemsAreNamedAsTheirRepositoriesAre() {
-        assertThat(BundleSystem.of(new HostFacts.Os("ubuntu", "24.04", "noble", ""))
-                        .map(BundleSystem::name))
+        assertThat(BundleSystem.of("ubuntu", "noble", "24.04").map(BundleSystem::name))
                 .hasValue("ubuntu-noble");
-        assertThat(BundleSystem.of(new HostFacts.Os("rocky", "9.6", "", "")).map(BundleSystem::name))
-                .hasValue("rocky-9");
+        assertThat(BundleSystem.of("rocky", "", "9.6").map(BundleSystem::name)).hasValue("rocky-9");
         assertThat(Stream.of("debian-12", "flatcar-4230", "rocky", "gentoo-2").map(BundleSystem::parse))
                 .allMatch(Optional::isEmpty);
     }

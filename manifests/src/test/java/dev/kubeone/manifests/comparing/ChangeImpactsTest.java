@@ -3,9 +3,9 @@ package dev.kubeone.manifests.comparing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.fields.ClusterFields;
-import dev.kubeone.manifests.fields.UpstreamFields;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.Shape;
+import dev.kubeone.manifests.schema.UpstreamFields;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

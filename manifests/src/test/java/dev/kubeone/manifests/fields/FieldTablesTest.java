@@ -3,11 +3,12 @@ package dev.kubeone.manifests.fields;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.kubeone.manifests.schema.Field;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.MapOf;
 import dev.kubeone.manifests.schema.Shape;
+import dev.kubeone.manifests.schema.ShapeField;
 import dev.kubeone.manifests.schema.Type;
+import dev.kubeone.manifests.schema.UpstreamFields;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -58,7 +59,7 @@ class FieldTablesTest {
                 // It records whether the field before it was written.
                 .filter(name -> !name.equals("explicit"))
                 .toList();
-        assertThat(shape.fields().stream().<String>map(Field::name).toList())
+        assertThat(shape.fields().stream().<String>map(ShapeField::name).toList())
                 .as(path)
                 .isEqualTo(components);
         for (int i = 0; i < components.size(); i++) {
@@ -115,8 +116,8 @@ class FieldTablesTest {
                         field -> assertThat(field.meaning()).as(field.name()).endsWith("."));
     }
 
-    private static List<Field<?>> fields(Shape<?> shape) {
-        List<Field<?>> all = new ArrayList<>(shape.fields());
+    private static List<ShapeField> fields(Shape<?> shape) {
+        List<ShapeField> all = new ArrayList<>(shape.fields());
         shape.fields().stream()
                 .map(field -> Shape.in(field.type()))
                 .filter(inner -> inner != null)
@@ -126,7 +127,7 @@ class FieldTablesTest {
 
     private static List<String> leaves(Shape<?> shape, String path) {
         List<String> leaves = new ArrayList<>();
-        for (Field<?> field : shape.fields()) {
+        for (ShapeField field : shape.fields()) {
             String here = (path.isEmpty() ? "" : path + ".") + field.name() + suffix(field.type());
             Shape<?> inner = Shape.in(field.type());
             // KubeOne's list treats a taint, and a provider without fields, as a single leaf.

@@ -1,10 +1,10 @@
 package dev.kubeone.manifests.fields;
 
-import dev.kubeone.manifests.schema.Field;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.MapOf;
-import dev.kubeone.manifests.schema.Secret;
+import dev.kubeone.manifests.schema.SecretText;
 import dev.kubeone.manifests.schema.Shape;
+import dev.kubeone.manifests.schema.ShapeField;
 import dev.kubeone.manifests.schema.Type;
 import dev.kubeone.manifests.schema.YamlPath;
 import java.util.ArrayList;
@@ -22,14 +22,14 @@ public final class SecretFields {
     }
 
     private static void collect(Type<?> type, YamlPath path, List<String> patterns) {
-        if (type instanceof Secret) {
+        if (type instanceof SecretText) {
             patterns.add(path.pattern());
         } else if (type instanceof ListOf<?> list) {
             collect(list.item(), path.item(0), patterns);
         } else if (type instanceof MapOf<?> map) {
             collect(map.value(), path.key("key"), patterns);
         } else if (type instanceof Shape<?> shape) {
-            for (Field<?> field : shape.fields()) {
+            for (ShapeField field : shape.fields()) {
                 collect(field.type(), path.child(field.name()), patterns);
             }
         }

@@ -2,8 +2,8 @@ package dev.kubeone.manifests.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.manifests.reading.ManifestReader;
-import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.manifests.reading.ReadResult;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.RelativeFiles;
@@ -54,7 +54,7 @@ class FilesCheckTest {
                         .problems())
                 .isEmpty();
         assertThat(read(release, holding(Map.of())).problems())
-                .extracting(Problem::path, Problem::message)
+                .extracting(ManifestProblem::path, ManifestProblem::message)
                 .containsExactly(tuple("helmReleases[0].chart", "./web/Chart.yaml does not exist"));
     }
 
@@ -81,14 +81,14 @@ class FilesCheckTest {
                 """, holding(Map.of()));
 
         assertThat(reading.problems())
-                .extracting(Problem::line, Problem::path, Problem::message)
+                .extracting(ManifestProblem::line, ManifestProblem::path, ManifestProblem::message)
                 .containsExactly(
                         tuple(8, "certificateAuthority.file", "ca.pem does not exist"),
                         tuple(10, NamedFile.AUDIT_POLICY, "./audit.yaml does not exist"),
                         tuple(11, NamedFile.EVENT_RATE_LIMIT, "limits.yaml does not exist"),
                         tuple(12, NamedFile.POD_NODE_SELECTOR, "selectors.yaml does not exist"),
                         tuple(13, NamedFile.helmValues(0, 0), "v.yaml does not exist"));
-        assertThat(reading.problems()).extracting(Problem::hint).containsOnly("Make it");
+        assertThat(reading.problems()).extracting(ManifestProblem::hint).containsOnly("Make it");
     }
 
     private static org.assertj.core.groups.Tuple tuple(Object... values) {
@@ -180,7 +180,7 @@ class FilesCheckTest {
                 holding(Map.of()));
 
         assertThat(reading.problems())
-                .extracting(Problem::line, Problem::message)
+                .extracting(ManifestProblem::line, ManifestProblem::message)
                 .contains(tuple(8, "enc.yaml does not exist"));
     }
 

@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.fuzz;
 
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.manifests.reading.ManifestReader;
-import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.manifests.reading.ReadResult;
 import java.util.Objects;
 
@@ -20,7 +20,7 @@ final class ManifestTarget {
         if (reading.good()) {
             Objects.requireNonNull(reading.manifest(), "neither a manifest nor problems");
         }
-        for (Problem problem : reading.problems()) {
+        for (ManifestProblem problem : reading.problems()) {
             if (problem.line() < 1 || problem.column() < 1 || problem.message().isBlank()) {
                 throw new AssertionError("no place or no message: " + problem);
             }

@@ -1,6 +1,6 @@
 package dev.kubeone.manifests.gaps;
 
-import dev.kubeone.manifests.fields.UpstreamFields;
+import dev.kubeone.manifests.schema.UpstreamFields;
 import java.util.List;
 
 /** Generates the page that lists unimplemented KubeOne fields, with reasons and alternatives. */

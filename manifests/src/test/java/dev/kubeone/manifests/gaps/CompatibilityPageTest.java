@@ -2,8 +2,8 @@ package dev.kubeone.manifests.gaps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.manifests.fields.UpstreamFields;
 import dev.kubeone.manifests.golden.Golden;
+import dev.kubeone.manifests.schema.UpstreamFields;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package dev.kubeone.manifests.generated;
 
 import dev.kubeone.manifests.fields.ClusterFields;
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.manifests.reading.ManifestReader;
-import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.manifests.yaml.YamlPlace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,7 +58,8 @@ public final class GeneratedManifests {
                 return Optional.empty();
             }
             String text = new Yaml().dump(manifest);
-            List<Problem> problems = ManifestReader.of(text).named("f").read().problems();
+            List<ManifestProblem> problems =
+                    ManifestReader.of(text).named("f").read().problems();
             if (problems.isEmpty()) {
                 return Optional.of(text);
             }
@@ -106,7 +107,7 @@ public final class GeneratedManifests {
     }
 
     /** Removes about half of the rejected fields, because both sides of a conflict are reported. */
-    private boolean removedSome(List<Problem> problems) {
+    private boolean removedSome(List<ManifestProblem> problems) {
         boolean removed = false;
         for (int i = problems.size() - 1; i >= 0; i--) {
             if (i == 0 || random.nextBoolean()) {

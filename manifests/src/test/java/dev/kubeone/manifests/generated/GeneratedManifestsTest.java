@@ -2,9 +2,9 @@ package dev.kubeone.manifests.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.manifests.fields.UpstreamFields;
-import dev.kubeone.manifests.rules.TextCheck;
+import dev.kubeone.manifests.schema.UpstreamFields;
 import dev.kubeone.manifests.schema.YamlPath;
+import dev.kubeone.model.fields.TextCheck;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

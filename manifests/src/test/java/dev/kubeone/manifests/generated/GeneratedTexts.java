@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.generated;
 
 import dev.kubeone.manifests.reference.ManifestExample;
-import dev.kubeone.manifests.rules.TextCheck;
+import dev.kubeone.model.fields.TextCheck;
 import dev.kubeone.sealing.age.AgeKey;
 import java.util.EnumMap;
 import java.util.List;
@@ -142,6 +142,8 @@ final class GeneratedTexts {
         texts.put(TextCheck.SIGNING_ALGORITHMS, random -> pick(random, List.of("RS256", "ES384,PS512")));
         texts.put(TextCheck.HOSTS, random -> (1 + random.nextInt(9)) + (random.nextBoolean() ? "%" : ""));
         texts.put(TextCheck.HOSTS_OR_NONE, random -> random.nextInt(9) + (random.nextBoolean() ? "%" : ""));
+        texts.put(TextCheck.CLUSTERS_OR_NONE, texts.get(TextCheck.HOSTS_OR_NONE));
+        texts.put(TextCheck.SPAN, random -> pick(random, List.of("0", "1h30m", "7d")));
         texts.put(TextCheck.TIME_OF_DAY, random -> pick(random, List.of("00:00", "09:05", "23:59")));
         texts.put(TextCheck.TIME_ZONE, random -> pick(random, List.of("UTC", "Europe/Berlin", "America/New_York")));
         texts.put(TextCheck.BUDGET, random -> pick(random, List.of("shop/db", "*/manager-*")));

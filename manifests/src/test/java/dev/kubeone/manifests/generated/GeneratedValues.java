@@ -2,24 +2,21 @@ package dev.kubeone.manifests.generated;
 
 import static dev.kubeone.manifests.generated.GeneratedTexts.pick;
 
-import dev.kubeone.manifests.rules.LargeNumberCheck;
-import dev.kubeone.manifests.rules.NumberCheck;
-import dev.kubeone.manifests.rules.TextCheck;
-import dev.kubeone.manifests.schema.Block;
 import dev.kubeone.manifests.schema.BooleanValue;
-import dev.kubeone.manifests.schema.Check;
 import dev.kubeone.manifests.schema.Choice;
-import dev.kubeone.manifests.schema.Field;
 import dev.kubeone.manifests.schema.FreeMap;
-import dev.kubeone.manifests.schema.LargeNumber;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.MapOf;
+import dev.kubeone.manifests.schema.MultiLine;
 import dev.kubeone.manifests.schema.Parameter;
-import dev.kubeone.manifests.schema.Secret;
+import dev.kubeone.manifests.schema.SecretText;
 import dev.kubeone.manifests.schema.Shape;
+import dev.kubeone.manifests.schema.ShapeField;
 import dev.kubeone.manifests.schema.Text;
 import dev.kubeone.manifests.schema.Type;
 import dev.kubeone.manifests.schema.WholeNumber;
+import dev.kubeone.model.fields.NumberCheck;
+import dev.kubeone.model.fields.TextCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,23 +52,21 @@ final class GeneratedValues {
             return random.nextBoolean();
         } else if (type instanceof Text text) {
             return text(text.check());
-        } else if (type instanceof Block block) {
+        } else if (type instanceof MultiLine block) {
             return text(block.check());
         } else if (type instanceof Parameter) {
             return text(TextCheck.ANY);
-        } else if (type instanceof Secret) {
+        } else if (type instanceof SecretText) {
             return pick(random, List.of("env:MY_SECRET", "file:/run/secrets/mine"));
         } else if (type instanceof WholeNumber number) {
-            return number((NumberCheck) number.check());
-        } else if (type instanceof LargeNumber number) {
-            return large((LargeNumberCheck) number.check());
+            return number.large() ? (Object) large(number.check()) : (Object) number(number.check());
         }
         throw new IllegalStateException("nobody has said what is a good " + type);
     }
 
     private Map<String, Object> mapping(Shape<?> shape) {
         Map<String, Object> mapping = new LinkedHashMap<>();
-        for (Field<?> field : shape.fields()) {
+        for (ShapeField field : shape.fields()) {
             if (field.required() || random.nextDouble() < density) {
                 mapping.put(field.name(), of(field.type()));
             }
@@ -119,16 +114,17 @@ final class GeneratedValues {
         };
     }
 
-    private String text(Check<String> check) {
-        return GeneratedTexts.of(check instanceof TextCheck known ? known : TextCheck.ANY, random);
+    private String text(TextCheck check) {
+        return GeneratedTexts.of(check, random);
     }
 
     private int number(NumberCheck check) {
-        int most = Math.min(check.most(), 999_999_999);
-        return pick(random, List.of(check.least(), most, check.least() + random.nextInt(most - check.least())));
+        int least = (int) check.least();
+        int most = (int) Math.min(check.most(), 999_999_999);
+        return pick(random, List.of(least, most, least + random.nextInt(most - least)));
     }
 
-    private long large(LargeNumberCheck check) {
+    private long large(NumberCheck check) {
         return pick(
                 random,
                 List.of(-1L, 0L, 1L, 4096L, 1L << 31, 8L << 30, 999_999_999_999L).stream()

@@ -1,7 +1,7 @@
 package dev.kubeone.manifests.golden;
 
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.manifests.reading.ManifestReader;
-import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.manifests.reading.ReadResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,7 +36,7 @@ public final class ReadingCases {
         ReadResult reading = read(file);
         StringBuilder told = new StringBuilder();
         reading.problems().stream()
-                .map(Problem::text)
+                .map(ManifestProblem::text)
                 .forEach(line -> told.append(line).append('\n'));
         reading.warnings().forEach(line -> told.append("warning: ").append(line).append('\n'));
         return told.isEmpty() ? file.getFileName() + ": good\n" : told.toString();

@@ -49,6 +49,9 @@ final class CredentialCheckTest {
 
     private static CloudProvider provider(Plain others, Hetzner hetzner, None none) {
         return CloudProviderBuilder.builder()
+                .cloudConfig("")
+                .csiConfig("")
+                .secretProviderClassName("")
                 .aws(others == null ? null : new CloudProvider.Aws("", null))
                 .azure(others)
                 .digitalocean(others)

@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.fields.ClusterDefaults;
 import dev.kubeone.manifests.generated.GeneratedManifests;
 import dev.kubeone.manifests.writing.ManifestWriter;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.stored.StoredJson;
 import dev.kubeone.testing.Seeds;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -62,9 +63,7 @@ class ManifestPropertiesTest {
     @Test
     void manifestRoundTripsAsJson() {
         Seeds.check(500, ManifestPropertiesTest::goodManifest, text -> {
-            JsonMapper json = JsonMapper.builder()
-                    .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-                    .build();
+            var json = Json.MAPPER.copy().registerModule(new StoredJson());
             KubeOneCluster first = ManifestReader.of(text).named("f").read().manifest();
 
             assertThat(json.readValue(json.writeValueAsString(first), KubeOneCluster.class))

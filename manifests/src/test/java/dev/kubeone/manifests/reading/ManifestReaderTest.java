@@ -20,10 +20,10 @@ class ManifestReaderTest {
 
     @Test
     void aProblemReadsLikeACompilersMessage() {
-        Problem problem = new Problem("kubeone.yaml", 12, 5, "a.b", "is wrong", "Make it right");
+        ManifestProblem problem = new ManifestProblem("kubeone.yaml", 12, 5, "a.b", "is wrong", "Make it right");
 
         assertThat(problem.text()).isEqualTo("kubeone.yaml:12:5: a.b: is wrong. Make it right");
-        assertThat(new Problem("f", 1, 1, "", "is empty", "").text()).isEqualTo("f:1:1: is empty");
+        assertThat(new ManifestProblem("f", 1, 1, "", "is empty", "").text()).isEqualTo("f:1:1: is empty");
     }
 
     @Test

@@ -159,7 +159,7 @@ class ReadingCasesTest {
                 .read();
 
         assertThat(both.problems())
-                .extracting(Problem::text)
+                .extracting(ManifestProblem::text)
                 .anyMatch(line ->
                         line.startsWith("kubeone.yaml:5") && line.contains("cloudProvider.csiConfig: is also set"))
                 .anyMatch(line -> line.startsWith("credentials:") && line.contains("registriesAuth"))

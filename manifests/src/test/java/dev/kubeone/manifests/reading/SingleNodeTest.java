@@ -37,7 +37,9 @@ class SingleNodeTest {
     void validatesTheEndpointLikeAManifestField() {
         assertThat(read(MANIFEST, "api.example.com").manifest().apiEndpoint().host())
                 .isEqualTo("api.example.com");
-        assertThat(read(MANIFEST, "a b").problems()).extracting(Problem::path).containsExactly("apiEndpoint.host");
+        assertThat(read(MANIFEST, "a b").problems())
+                .extracting(ManifestProblem::path)
+                .containsExactly("apiEndpoint.host");
     }
 
     @Test

@@ -3,10 +3,10 @@ package dev.kubeone.manifests.reference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.fields.ClusterFields;
-import dev.kubeone.manifests.fields.UpstreamFields;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.manifests.reading.ReadResult;
 import dev.kubeone.manifests.schema.Diagnostics;
+import dev.kubeone.manifests.schema.UpstreamFields;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
 import java.util.stream.Collectors;

@@ -4,12 +4,12 @@ import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.rules.Rule;
 import dev.kubeone.manifests.rules.Rules;
-import dev.kubeone.manifests.schema.Block;
 import dev.kubeone.manifests.schema.Choice;
-import dev.kubeone.manifests.schema.Field;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.MapOf;
+import dev.kubeone.manifests.schema.MultiLine;
 import dev.kubeone.manifests.schema.Shape;
+import dev.kubeone.manifests.schema.ShapeField;
 import dev.kubeone.manifests.schema.Type;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,14 +78,14 @@ public final class ManifestReference {
         text.append(
                 "| field | type | default | constraints | description | since | example |\n|---|---|---|---|---|---|---|\n");
         List<Section> below = new ArrayList<>();
-        for (Field<?> field : section.shape().fields()) {
+        for (ShapeField field : section.shape().fields()) {
             row(section.path(), field);
             below(section.path(), field).forEach(below::add);
         }
         open.addAll(0, below);
     }
 
-    private void row(String path, Field<?> field) {
+    private void row(String path, ShapeField field) {
         text.append("| ").append(code(field.name()));
         cell(field.type().label());
         cell(field.required() ? "**required**" : defaultOf(field));
@@ -96,11 +96,11 @@ public final class ManifestReference {
         text.append(" |\n");
     }
 
-    private static String pattern(String path, Field<?> field) {
+    private static String pattern(String path, ShapeField field) {
         return (path.isEmpty() ? "" : path.replace(".<key>", "{}") + ".") + field.name();
     }
 
-    private static String mustBe(String path, Field<?> field) {
+    private static String mustBe(String path, ShapeField field) {
         List<String> said = new ArrayList<>();
         if (isPlain(field.type())) {
             said.add(field.type().expects());
@@ -115,9 +115,9 @@ public final class ManifestReference {
     }
 
     /** Returns the example value or, for a block, a link to its table. */
-    private static String example(String path, Field<?> field) {
+    private static String example(String path, ShapeField field) {
         String example = ExampleValue.of(field);
-        if (field.type() instanceof Block) {
+        if (field.type() instanceof MultiLine) {
             return "see `config print --full`";
         }
         return !example.isEmpty()
@@ -132,7 +132,7 @@ public final class ManifestReference {
         text.append(" | ").append(content.replace("|", "\\|"));
     }
 
-    private static String defaultOf(Field<?> field) {
+    private static String defaultOf(ShapeField field) {
         boolean literal = field.fallback() != null && field.defaultText().equals(String.valueOf(field.fallback()));
         return literal ? code(field.defaultText()) : field.defaultText();
     }
@@ -149,7 +149,7 @@ public final class ManifestReference {
         return Shape.in(type) == null && !said;
     }
 
-    private static List<Section> below(String path, Field<?> field) {
+    private static List<Section> below(String path, ShapeField field) {
         Shape<?> shape = Shape.in(field.type());
         if (shape == null || shape.fields().isEmpty()) {
             return List.of();

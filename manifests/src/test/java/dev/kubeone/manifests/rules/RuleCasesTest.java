@@ -6,15 +6,16 @@ import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.fields.ClusterDefaults;
 import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.golden.ReadingCases;
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.manifests.reading.ManifestReader;
-import dev.kubeone.manifests.reading.Problem;
-import dev.kubeone.manifests.schema.Check;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.Shape;
 import dev.kubeone.manifests.schema.Type;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
+import dev.kubeone.model.fields.NumberCheck;
+import dev.kubeone.model.fields.TextCheck;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,13 +52,14 @@ class RuleCasesTest {
         return Rules.all().stream().map(Rule::name).toList();
     }
 
-    static Map<String, Check<?>> checks() {
-        Map<String, Check<?>> checks = new TreeMap<>();
+    /** The checks of fleet files have their cases in the tests of those. */
+    static Map<String, String> checks() {
+        Map<String, String> checks = new TreeMap<>();
         Arrays.stream(TextCheck.values())
-                .filter(c -> c != TextCheck.ANY && c != TextCheck.ANNOTATION)
-                .forEach(c -> checks.put(camel(c.name()), c));
-        Arrays.stream(NumberCheck.values()).forEach(c -> checks.put(camel(c.name()), c));
-        Arrays.stream(LargeNumberCheck.values()).forEach(c -> checks.put(camel(c.name()), c));
+                .filter(c -> !Set.of(TextCheck.ANY, TextCheck.ANNOTATION, TextCheck.SPAN, TextCheck.CLUSTERS_OR_NONE)
+                        .contains(c))
+                .forEach(c -> checks.put(camel(c.name()), c.expects()));
+        Arrays.stream(NumberCheck.values()).forEach(c -> checks.put(camel(c.name()), c.expects()));
         return checks;
     }
 
@@ -136,10 +138,9 @@ class RuleCasesTest {
     @MethodSource("checkNames")
     void everyBadCaseFailsItsCheckAndNothingElse(String name) {
         for (Path file : ReadingCases.manifests(CHECKS.resolve(name))) {
-            List<Problem> problems = ReadingCases.read(file).problems();
+            List<ManifestProblem> problems = ReadingCases.read(file).problems();
             assertThat(problems.isEmpty()).as(file.toString()).isEqualTo(isGood(file));
-            assertThat(problems)
-                    .allMatch(p -> p.message().contains(checks().get(name).expects()));
+            assertThat(problems).allMatch(p -> p.message().contains(checks().get(name)));
         }
     }
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.golden.ReadingCases;
-import dev.kubeone.manifests.reading.Problem;
-import dev.kubeone.manifests.schema.Field;
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.manifests.schema.ListOf;
 import dev.kubeone.manifests.schema.MapOf;
 import dev.kubeone.manifests.schema.Shape;
+import dev.kubeone.manifests.schema.ShapeField;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ class RuleFieldsTest {
         var reading = ReadingCases.read(manifest);
         // Format: "f:1:2: a.path: message"
         Stream<String> warned = reading.warnings().stream().map(warning -> warning.split(": ", 3)[1]);
-        return Stream.concat(reading.problems().stream().map(Problem::path), warned);
+        return Stream.concat(reading.problems().stream().map(ManifestProblem::path), warned);
     }
 
     /** Returns whether the path refers to the field, a descendant or the enclosing block. */
@@ -66,7 +66,7 @@ class RuleFieldsTest {
 
     private static List<String> fields(Shape<?> shape, String path) {
         List<String> all = new ArrayList<>();
-        for (Field<?> field : shape.fields()) {
+        for (ShapeField field : shape.fields()) {
             String here = path + (path.isEmpty() ? "" : ".") + field.name();
             all.add(here);
             Shape<?> inner = Shape.in(field.type());

@@ -63,7 +63,7 @@ class ProviderConstraintsTest {
                 * (Integer.parseInt(values(failures, main).get(0)) + 1);
 
         assertThat(values("\\w*path", main)).containsExactly("\"/readyz\"");
-        assertThat(new ApiEndpoint("api", 6443, List.of()).shutdownDelaySecondsOn(provider))
+        assertThat(new ApiEndpoint("api", 6443, List.of(), "", null, null).shutdownDelaySecondsOn(provider))
                 .isGreaterThan(seconds);
     }
 

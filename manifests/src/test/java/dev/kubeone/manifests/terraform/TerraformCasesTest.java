@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.kubeone.manifests.golden.Golden;
+import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.manifests.reading.ManifestReader;
-import dev.kubeone.manifests.reading.Problem;
 import dev.kubeone.manifests.reading.ReadResult;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlTree;
@@ -58,7 +58,7 @@ class TerraformCasesTest {
                 .read();
         StringBuilder told = new StringBuilder();
         reading.problems().stream()
-                .map(Problem::text)
+                .map(ManifestProblem::text)
                 .forEach(line -> told.append(line).append('\n'));
         reading.warnings().forEach(line -> told.append("warning: ").append(line).append('\n'));
         told.append(reading.good() ? "good\n" : "");

@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.manifests.reading.ManifestReader;
+import dev.kubeone.model.stored.StoredJson;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that manifests in older workflow histories, which lack newer fields, can still be read. */
 class OlderHistoryTest {
     private static final JsonMapper JSON = JsonMapper.builder()
+            .addModule(new StoredJson())
             .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
             .build();
     private static final String MANIFEST = """

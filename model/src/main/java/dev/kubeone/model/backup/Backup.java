@@ -1,5 +1,6 @@
 package dev.kubeone.model.backup;
 
+import dev.kubeone.model.fields.Defaults;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
@@ -69,10 +70,8 @@ public record Backup(
     public record ControlPlane(String name, String address) {}
 
     public Backup {
-        clusterUid = clusterUid == null ? "" : clusterUid;
-        clusterId = clusterId == null ? "" : clusterId;
-        controlPlanes = controlPlanes == null ? List.of() : List.copyOf(controlPlanes);
-        recipients = recipients == null ? List.of() : List.copyOf(recipients);
+        controlPlanes = List.copyOf(controlPlanes);
+        recipients = List.copyOf(recipients);
     }
 
     /** Returns the name of a snapshot that another tool has taken. */
@@ -91,19 +90,11 @@ public record Backup(
 
     /** Returns a builder for a bare snapshot. */
     public static BackupBuilder ofSnapshot(String cluster, String name, String origin) {
-        return BackupBuilder.builder()
+        return Defaults.of(Backup.class).toBuilder()
                 .cluster(cluster)
                 .name(name)
                 .kind(Kind.SNAPSHOT)
-                .origin(origin)
-                .member("")
-                .kubernetesVersion("")
-                .etcdVersion("")
-                .endpoint("")
-                .caHash("")
-                .hash("")
-                .sha256("")
-                .encryptionConfig("");
+                .origin(origin);
     }
 
     /** Whether the archive would be lost with the worker's key. */

@@ -10,6 +10,6 @@ import java.util.List;
 public record BackupKeyOffer(List<String> offeredRecipients) {
 
     public BackupKeyOffer {
-        offeredRecipients = offeredRecipients == null ? List.of() : List.copyOf(offeredRecipients);
+        offeredRecipients = List.copyOf(offeredRecipients);
     }
 }

@@ -1,11 +1,10 @@
 package dev.kubeone.model.components;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.catalog.components.CloudInput;
 import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.components.ComponentCatalog;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.Addons.Addon;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.LinkedHashSet;
@@ -17,9 +16,6 @@ import java.util.stream.Stream;
  * name. Dependencies are included.
  */
 public final class WantedComponents {
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-            .build();
 
     /** The condition of components that are enabled only through the addons list. */
     public static final String BY_NAME = "addons.addons[].name";
@@ -28,7 +24,7 @@ public final class WantedComponents {
 
     /** Returns the enabled components in catalog order, excluding those that the manifest marks for deletion. */
     public static List<Component> of(KubeOneCluster manifest) {
-        JsonNode tree = JSON.valueToTree(manifest);
+        JsonNode tree = Json.MAPPER.valueToTree(manifest);
         var all = ComponentCatalog.bundled().components().stream()
                 .filter(component -> named(manifest, component).noneMatch(Addon::delete))
                 .toList();

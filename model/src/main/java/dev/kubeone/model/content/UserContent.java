@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.HelmRelease.HelmValues;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
@@ -65,11 +66,8 @@ public record UserContent(KubeOneCluster manifest, FileBundle files) {
 
     /** Serializes inline values deterministically. */
     public static String json(Map<String, Object> values) {
-        try {
-            return JSON.writeValueAsString(values);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not serialize manifest values", e);
-        }
+
+        return Json.text(JSON, values);
     }
 
     /** A second layer would be opened after the limits of the request's signer were checked. */

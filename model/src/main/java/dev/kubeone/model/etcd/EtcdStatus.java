@@ -44,8 +44,7 @@ public record EtcdStatus(
         members = List.copyOf(members);
         alarms = List.copyOf(alarms);
         unreachable = List.copyOf(unreachable);
-        // Absent from the results of older workers.
-        wrongVoters = wrongVoters == null ? List.of() : List.copyOf(wrongVoters);
+        wrongVoters = List.copyOf(wrongVoters);
     }
 
     /** Returns the worst result of all checks. */

@@ -19,21 +19,19 @@ import java.util.TreeMap;
  * @param etcdMembers names of the running etcd members
  * @param applied state stored in the cluster: last-applied digests by addon name, and findings
  * @param safety inputs to the safety checks; observed for an upgrade
- * @param addonDrift {@code objectDrift} as sentences; only present in older histories
- * @param components names of the installed components; absent from older histories
+ * @param components names of the installed components
  * @param releases managed Helm releases by namespace and name; the value identifies the release's inputs, or is its
- *     status if it is not deployed; absent from older histories
+ *     status if it is not deployed
  * @param objectDrift differences between live objects and their manifests, by component or addons directory name
- * @param machineDeployments sorted by name; absent from older histories
- * @param symptoms malfunctions of the cluster itself; absent from older histories
- * @param leftovers objects that the manifest no longer contains; older histories have them in {@code objectDrift}
+ * @param machineDeployments sorted by name
+ * @param symptoms malfunctions of the cluster itself
+ * @param leftovers objects that the manifest no longer contains
  * @param helmOwned objects of addons and components that currently belong to a Helm release
- * @param providerResources volumes and load balancers; observed for a reset, and absent from older histories
- * @param endpoint {@code controlPlaneEndpoint} in kubeadm's configuration; "" if it is not set, and in older histories
- * @param adoptedImages the images of the workloads that KubeOne deployed; absent from older histories
- * @param lostValues by release, the keys of values that another tool deployed and the manifest lacks; absent from older
- *     histories
- * @param refused the desired objects that cannot be applied; absent from older histories
+ * @param providerResources volumes and load balancers; observed for a reset
+ * @param endpoint {@code controlPlaneEndpoint} in kubeadm's configuration; "" if it is not set
+ * @param adoptedImages the images of the workloads that KubeOne deployed
+ * @param lostValues by release, the keys of values that another tool deployed and the manifest lacks
+ * @param refused the desired objects that cannot be applied
  */
 @RecordBuilder
 public record ApiFacts(
@@ -44,7 +42,7 @@ public record ApiFacts(
         List<String> etcdMembers,
         Map<String, String> applied,
         SafetyFacts safety,
-        Map<String, List<String>> addonDrift,
+
         Map<String, List<Difference>> objectDrift,
         List<String> components,
         Map<String, String> releases,
@@ -66,7 +64,6 @@ public record ApiFacts(
             Map.of(),
             SafetyFacts.NONE,
             Map.of(),
-            Map.of(),
             List.of(),
             Map.of(),
             List.of(),
@@ -80,34 +77,21 @@ public record ApiFacts(
             List.of());
 
     public ApiFacts {
-        refused = refused == null ? List.of() : List.copyOf(refused);
+        refused = List.copyOf(refused);
         nodes = List.copyOf(nodes);
         etcdMembers = List.copyOf(etcdMembers);
         applied = Collections.unmodifiableMap(new TreeMap<>(applied));
-        components =
-                components == null ? List.of() : components.stream().sorted().toList();
-        releases = releases == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(releases));
-        machineDeployments = machineDeployments == null ? List.of() : List.copyOf(machineDeployments);
-        symptoms = symptoms == null ? List.of() : List.copyOf(symptoms);
-        leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
-        helmOwned = helmOwned == null ? List.of() : List.copyOf(helmOwned);
-        providerResources = providerResources == null ? List.of() : List.copyOf(providerResources);
-        // Absent from older histories.
-        adoptedImages = adoptedImages == null ? List.of() : List.copyOf(adoptedImages);
-        lostValues = lostValues == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(lostValues));
-        endpoint = endpoint == null ? "" : endpoint;
-        safety = safety == null ? SafetyFacts.NONE : safety;
-        addonDrift = addonDrift == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(addonDrift));
-        objectDrift = Collections.unmodifiableMap(
-                objectDrift == null ? asDifferences(addonDrift) : new TreeMap<>(objectDrift));
-    }
+        components = components.stream().sorted().toList();
+        releases = Collections.unmodifiableMap(new TreeMap<>(releases));
+        machineDeployments = List.copyOf(machineDeployments);
+        symptoms = List.copyOf(symptoms);
+        leftovers = List.copyOf(leftovers);
+        helmOwned = List.copyOf(helmOwned);
+        providerResources = List.copyOf(providerResources);
+        adoptedImages = List.copyOf(adoptedImages);
+        lostValues = Collections.unmodifiableMap(new TreeMap<>(lostValues));
 
-    /** Converts the free-text drift of older histories. */
-    private static Map<String, List<Difference>> asDifferences(Map<String, List<String>> sentences) {
-        var drift = new TreeMap<String, List<Difference>>();
-        sentences.forEach((name, each) ->
-                drift.put(name, each.stream().map(Difference::because).toList()));
-        return drift;
+        objectDrift = Collections.unmodifiableMap(new TreeMap<>(objectDrift));
     }
 
     public ApiFacts with(SafetyFacts observed) {
@@ -115,7 +99,7 @@ public record ApiFacts(
     }
 
     public ApiFacts withObjectDrift(Map<String, List<Difference>> observed) {
-        return toBuilder().addonDrift(Map.of()).objectDrift(observed).build();
+        return toBuilder().objectDrift(observed).build();
     }
 
     public ApiFactsBuilder toBuilder() {
@@ -136,8 +120,7 @@ public record ApiFacts(
     /**
      * A Node object.
      *
-     * @param problem why the node is not ready, as reported by the kubelet or the control plane; "" if it is ready, and
-     *     in older histories
+     * @param problem why the node is not ready, as reported by the kubelet or the control plane; "" if it is ready
      */
     @RecordBuilder
     public record NodeFacts(
@@ -152,7 +135,6 @@ public record ApiFacts(
             List<Taint> taints,
             String problem) {
         public NodeFacts {
-            problem = problem == null ? "" : problem;
             addresses = List.copyOf(addresses);
             labels = Collections.unmodifiableMap(new TreeMap<>(labels));
             annotations = Collections.unmodifiableMap(new TreeMap<>(annotations));

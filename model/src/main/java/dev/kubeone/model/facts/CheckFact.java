@@ -1,9 +1,6 @@
 package dev.kubeone.model.facts;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One line from the collector of a host check. The check reads its lines into a typed record.
@@ -23,16 +20,6 @@ public record CheckFact(String key, List<String> values) {
 
     public static CheckFact of(String key, String... values) {
         return new CheckFact(key, List.of(values));
-    }
-
-    @JsonCreator
-    static CheckFact read(
-            @JsonProperty("key") String key,
-            @JsonProperty("values") List<String> values,
-            @JsonProperty("kind") Foreign.@Nullable Kind kind,
-            @JsonProperty("what") @Nullable String what,
-            @JsonProperty("detail") @Nullable String detail) {
-        return kind == null ? new CheckFact(key, values) : kind.migrate(what, detail);
     }
 
     /** Whether it belongs to this component, in any check. */

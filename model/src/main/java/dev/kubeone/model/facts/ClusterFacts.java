@@ -8,17 +8,12 @@ import java.util.Optional;
  *
  * @param hosts one entry per host in manifest order, followed by the hosts to be removed from the cluster
  * @param api the Kubernetes API facts; {@link ApiFacts#NONE} if the cluster does not exist yet
- * @param former looked up only if the plan depends on them; absent from older histories
+ * @param former looked up only if the plan depends on them
  */
 public record ClusterFacts(List<HostFacts> hosts, ApiFacts api, FormerHosts former) {
 
     public ClusterFacts {
         hosts = List.copyOf(hosts);
-        former = former == null ? FormerHosts.NONE : former;
-    }
-
-    public ClusterFacts(List<HostFacts> hosts, ApiFacts api) {
-        this(hosts, api, FormerHosts.NONE);
     }
 
     /** Returns a copy with other observations, such as those predicted after a part of a plan. */

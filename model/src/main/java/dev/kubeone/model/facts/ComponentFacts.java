@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * @param apiServerNames the lowercase SANs of the API server certificate; empty if not observed
  * @param encryption the origin of the encryption-at-rest configuration: "made" (generated) or "given" (user-provided);
  *     "switching" while existing Secrets are not yet encrypted with it; "" if there is none
- * @param flags the flags of etcd, kube-controller-manager and kube-scheduler, by component; absent from older histories
+ * @param flags the flags of etcd, kube-controller-manager and kube-scheduler, by component
  */
 @RecordBuilder
 public record ComponentFacts(
@@ -43,10 +43,9 @@ public record ComponentFacts(
 
     public ComponentFacts {
         versions = Collections.unmodifiableMap(new TreeMap<>(versions));
-        apiServerFlags = Collections.unmodifiableMap(new TreeMap<>(apiServerFlags == null ? Map.of() : apiServerFlags));
-        apiServerNames = apiServerNames == null ? List.of() : List.copyOf(apiServerNames);
-        encryption = encryption == null ? "" : encryption;
-        flags = flags == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(flags));
+        apiServerFlags = Collections.unmodifiableMap(new TreeMap<>(apiServerFlags));
+        apiServerNames = List.copyOf(apiServerNames);
+        flags = Collections.unmodifiableMap(new TreeMap<>(flags));
     }
 
     public ComponentFactsBuilder toBuilder() {

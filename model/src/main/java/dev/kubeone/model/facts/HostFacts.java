@@ -1,6 +1,5 @@
 package dev.kubeone.model.facts;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -37,14 +36,11 @@ public record HostFacts(
         List<String> unreachableSources,
         ComponentFacts components,
         RecordFacts record,
-        @JsonAlias("foreign") List<CheckFact> checks) {
+        List<CheckFact> checks) {
     public HostFacts {
         files = Collections.unmodifiableMap(new TreeMap<>(files));
         unreachableSources = List.copyOf(unreachableSources);
-        // Absent from facts in older histories.
-        components = components == null ? ComponentFacts.NONE : components;
-        record = record == null ? RecordFacts.NONE : record;
-        checks = checks == null ? List.of() : List.copyOf(checks);
+        checks = List.copyOf(checks);
     }
 
     public static HostFacts unreachable(String host, Failure why) {
@@ -134,8 +130,6 @@ public record HostFacts(
                 new Machine("", 0, 0, 0, false, 0, "", "", "", "", "", 0, false, List.of(), List.of(), Map.of());
 
         public Machine {
-            // Absent from facts in older histories.
-            fqdn = fqdn == null ? "" : fqdn;
             listeningPorts = List.copyOf(listeningPorts);
             modules = List.copyOf(modules);
             sysctl = Collections.unmodifiableMap(new TreeMap<>(sysctl));
@@ -214,13 +208,6 @@ public record HostFacts(
 
         public ClusterState {
             staticPods = List.copyOf(staticPods);
-            // Absent from facts in older histories.
-            nodeName = nodeName == null ? "" : nodeName;
-            registersAs = registersAs == null ? "" : registersAs;
-            networkFile = networkFile == null ? "" : networkFile;
-            cloudProvider = cloudProvider == null ? "" : cloudProvider;
-            podSubnet = podSubnet == null ? "" : podSubnet;
-            serviceSubnet = serviceSubnet == null ? "" : serviceSubnet;
         }
 
         public HostFactsClusterStateBuilder toBuilder() {

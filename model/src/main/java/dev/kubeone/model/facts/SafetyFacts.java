@@ -19,7 +19,6 @@ import java.util.TreeMap;
  * @param kubeadmSettings names and flags in the cluster's kubeadm configuration, such as "apiServer.extraArgs: v"
  * @param refusedPods the API error for creating a control plane-like pod in kube-system, or ""
  * @param forbiddenPods descriptions of pods that the drain policy does not allow to be evicted, by node
- * @param contents absent from older histories
  */
 public record SafetyFacts(
         List<BudgetFacts> budgets,
@@ -36,17 +35,14 @@ public record SafetyFacts(
             List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), "", Map.of(), Contents.NONE);
 
     public SafetyFacts {
-        budgets = budgets == null ? List.of() : List.copyOf(budgets);
-        unavailable = unavailable == null ? List.of() : List.copyOf(unavailable);
-        deprecatedApis = deprecatedApis == null ? List.of() : List.copyOf(deprecatedApis);
-        etcd = etcd == null ? List.of() : List.copyOf(etcd);
-        // Absent from facts in older histories.
-        contents = contents == null ? Contents.NONE : contents;
-        refusedPods = refusedPods == null ? "" : refusedPods;
-        forbiddenPods = forbiddenPods == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(forbiddenPods));
-        webhooks = webhooks == null ? List.of() : List.copyOf(webhooks);
-        webhooksOnOneNode = webhooksOnOneNode == null ? List.of() : List.copyOf(webhooksOnOneNode);
-        kubeadmSettings = kubeadmSettings == null ? List.of() : List.copyOf(kubeadmSettings);
+        budgets = List.copyOf(budgets);
+        unavailable = List.copyOf(unavailable);
+        deprecatedApis = List.copyOf(deprecatedApis);
+        etcd = List.copyOf(etcd);
+        forbiddenPods = Collections.unmodifiableMap(new TreeMap<>(forbiddenPods));
+        webhooks = List.copyOf(webhooks);
+        webhooksOnOneNode = List.copyOf(webhooksOnOneNode);
+        kubeadmSettings = List.copyOf(kubeadmSettings);
     }
 
     /** Returns only what the workload gates need. */
@@ -109,18 +105,10 @@ public record SafetyFacts(
      * @param healthy the number of healthy pods
      * @param wanted the minimum number of healthy pods
      * @param expected the number of pods that the budget covers
-     * @param onlyNode the node that runs all of them, or ""; absent from older histories
+     * @param onlyNode the node that runs all of them, or ""
      */
     public record BudgetFacts(
-            String name, String rule, int allowed, int healthy, int wanted, int expected, String onlyNode) {
-        public BudgetFacts {
-            onlyNode = onlyNode == null ? "" : onlyNode;
-        }
-
-        public BudgetFacts(String name, String rule, int allowed, int healthy, int wanted, int expected) {
-            this(name, rule, allowed, healthy, wanted, expected, "");
-        }
-    }
+            String name, String rule, int allowed, int healthy, int wanted, int expected, String onlyNode) {}
 
     /**
      * @param api group and version, such as "flowcontrol.apiserver.k8s.io/v1beta3"
@@ -150,8 +138,8 @@ public record SafetyFacts(
             Map<Probe, String> unknown) {
         public EtcdFacts {
             alarms = List.copyOf(alarms);
-            unlike = unlike == null ? List.of() : List.copyOf(unlike);
-            unknown = unknown == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(unknown));
+            unlike = List.copyOf(unlike);
+            unknown = Collections.unmodifiableMap(new TreeMap<>(unknown));
         }
 
         /** Why a probe has no result, or empty if it has one. */

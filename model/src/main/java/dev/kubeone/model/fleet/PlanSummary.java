@@ -30,7 +30,7 @@ public record PlanSummary(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String appliedManifest,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> updates) {
     public PlanSummary {
-        updates = updates == null ? List.of() : List.copyOf(updates);
+        updates = List.copyOf(updates);
         interruptions = List.copyOf(interruptions);
         work = Collections.unmodifiableMap(new LinkedHashMap<>(work));
         warnings = List.copyOf(warnings);

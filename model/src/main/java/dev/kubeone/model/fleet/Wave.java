@@ -1,6 +1,6 @@
 package dev.kubeone.model.fleet;
 
-import dev.kubeone.model.plan.Limit;
+import dev.kubeone.model.fields.Limit;
 import java.util.List;
 import java.util.function.Function;
 

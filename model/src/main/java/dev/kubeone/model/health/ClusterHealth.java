@@ -31,27 +31,13 @@ public record ClusterHealth(
         List<String> rebootRequired,
         String newerPatch) {
     public ClusterHealth {
-        newerPatch = newerPatch == null ? "" : newerPatch;
         unreachable = List.copyOf(unreachable);
         nodes = List.copyOf(nodes);
         controlPlane = List.copyOf(controlPlane);
         etcd = List.copyOf(etcd);
         components = List.copyOf(components);
         certificates = List.copyOf(certificates);
-        rebootRequired = rebootRequired == null ? List.of() : List.copyOf(rebootRequired);
-    }
-
-    /** Without the state of the backups and of reboots. */
-    public ClusterHealth(
-            String cluster,
-            Api api,
-            List<Failure> unreachable,
-            List<Node> nodes,
-            List<StaticPod> controlPlane,
-            List<EtcdMember> etcd,
-            List<Component> components,
-            List<Certificate> certificates) {
-        this(cluster, api, unreachable, nodes, controlPlane, etcd, components, certificates, null, List.of(), "");
+        rebootRequired = List.copyOf(rebootRequired);
     }
 
     public ClusterHealth withBackups(BackupStatus status) {

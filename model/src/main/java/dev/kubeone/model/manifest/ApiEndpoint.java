@@ -1,23 +1,57 @@
 package dev.kubeone.model.manifest;
 
+import static dev.kubeone.model.fields.NumberCheck.PORT;
+import static dev.kubeone.model.fields.NumberCheck.SHUTDOWN_DELAY;
+import static dev.kubeone.model.fields.TextCheck.ADDRESS;
+import static dev.kubeone.model.fields.TextCheck.CERTIFICATE_NAME;
+import static dev.kubeone.model.fields.TextCheck.IPV4_ADDRESS;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Field;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The endpoint that clients and nodes use to reach the API server, usually a load balancer.
  *
- * @param virtualIP the address of the built-in endpoint, or ""
- * @param shutdownDelaySeconds null for the provider's default
- * @param watchdog whether the control planes run the API watchdog; null for true
+ * @param host Address of the API server, usually a load balancer.
+ * @param port TCP port of the API server at that address.
+ * @param alternativeNames Additional DNS names and IP addresses for the API server certificate.
+ * @param virtualIP Unused address in the subnet of the control planes. They run keepalived and haproxy to serve the API at it.
+ * @param shutdownDelaySeconds How long a stopping API server keeps serving while {@code /readyz} fails. It must exceed the time that
+ *     the load balancer needs to notice.
+ * @param watchdog Run a service on each control plane that disconnects the clients of its API server if that server has failed.
  */
+@RecordBuilder
+@Block("API endpoint")
 public record ApiEndpoint(
+        @Field(
+                is = ADDRESS,
+                shown = "`virtualIP`, or else `publicAddress` of the first control plane",
+                like = "k8s.example.com")
         String host,
+
+        @Field(in = PORT, or = "6443", shown = "6443, or 8443 with `virtualIP`")
         int port,
+
+        @Field(is = CERTIFICATE_NAME, like = "[api.internal.example.com]")
         List<String> alternativeNames,
-        String virtualIP,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer shutdownDelaySeconds,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean watchdog) {
+
+        @Field(is = IPV4_ADDRESS, like = "192.0.2.100") String virtualIP,
+
+        @Field(
+                in = SHUTDOWN_DELAY,
+                shown =
+                        "20 on `aws` and `azure`; 15 on `digitalocean`, `gce`, `hetzner` and `openstack`; otherwise, or with `virtualIP`, 8",
+                like = "15")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable
+        Integer shutdownDelaySeconds,
+
+        @Field(or = "true") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+        Boolean watchdog) {
     /** The port of the API server on every control plane. */
     public static final int API_SERVER_PORT = 6443;
 
@@ -25,21 +59,7 @@ public record ApiEndpoint(
     public static final int BUILT_IN_PORT = 8443;
 
     public ApiEndpoint {
-        alternativeNames = alternativeNames == null ? List.of() : List.copyOf(alternativeNames);
-        virtualIP = virtualIP == null ? "" : virtualIP;
-    }
-
-    public ApiEndpoint(
-            String host,
-            int port,
-            List<String> alternativeNames,
-            String virtualIP,
-            @Nullable Integer shutdownDelaySeconds) {
-        this(host, port, alternativeNames, virtualIP, shutdownDelaySeconds, null);
-    }
-
-    public ApiEndpoint(String host, int port, List<String> alternativeNames) {
-        this(host, port, alternativeNames, "", null);
+        alternativeNames = List.copyOf(alternativeNames);
     }
 
     /** Whether the control planes run keepalived and haproxy. */
@@ -60,5 +80,9 @@ public record ApiEndpoint(
             case "digitalocean", "gce", "hetzner", "openstack" -> 15;
             default -> 8;
         };
+    }
+
+    public ApiEndpointBuilder toBuilder() {
+        return ApiEndpointBuilder.builder(this);
     }
 }

@@ -1,16 +1,29 @@
 package dev.kubeone.model.manifest;
 
+import static dev.kubeone.model.fields.NumberCheck.MTU;
+
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Field;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The CNI plugin. Exactly one block is non-null. With {@code external}, the operator deploys a plugin as an addon. */
+/**
+ * The CNI plugin. Exactly one block is non-null. With {@code external}, the operator deploys a plugin as an addon.
+ *
+ * @param canal Calico with Flannel.
+ * @param cilium Cilium.
+ * @param weaveNet Weave Net. Rejected because it is no longer maintained.
+ * @param external Use a user-managed CNI plugin, deployed as an addon.
+ * @param flannel Flannel, a lightweight CNI plugin without network policy support.
+ */
+@Block("pod network")
 public record Cni(
-        @Nullable Canal canal,
-        @Nullable Cilium cilium,
+        @Field(like = "{mtu: 1450}") @Nullable Canal canal,
+        @Field(like = "{enableHubble: true}") @Nullable Cilium cilium,
         @Nullable WeaveNet weaveNet,
-        @Nullable External external,
-        @Nullable Flannel flannel) {
+        @Field(like = "{}") @Nullable External external,
+        @Field(like = "{}") @Nullable Flannel flannel) {
 
     public static Cni ofExternal() {
         return new Cni(null, null, null, new External(), null);
@@ -37,12 +50,31 @@ public record Cni(
         }
     }
 
-    /** @param mtu the pod MTU; null until the provider-specific default is applied */
-    public record Canal(@Nullable Integer mtu) {}
+    /** @param mtu MTU of the pod network. */
+    @Block("Canal")
+    public record Canal(
+            @Field(
+                    in = MTU,
+                    shown = "8951 on AWS, 1410 on GCE, 1400 on Hetzner and OpenStack, otherwise 1450",
+                    like = "1450")
+            @Nullable
+            Integer mtu) {}
 
-    /** @param kubeProxyReplacement {@code strict} or {@code disabled} */
+    /**
+     * @param kubeProxyReplacement Whether Cilium replaces kube-proxy.
+     * @param enableHubble Deploy Hubble for network observability.
+     * @param enableL2Announcements Respond to ARP requests for external Service IPs.
+     * @param enableGatewayAPI Enable Gateway API support. Provide the CRDs and a GatewayClass for
+     *     {@code io.cilium/gateway-controller} as an addon.
+     * @param enableLocalRedirectPolicy Enable local redirect policies, with a node-local DNS cache.
+     */
+    @Block("Cilium")
     public record Cilium(
+            @Field(
+                    oneOf = {"strict", "disabled"},
+                    or = "disabled")
             String kubeProxyReplacement,
+
             boolean enableHubble,
             boolean enableL2Announcements,
             boolean enableGatewayAPI,
@@ -53,19 +85,33 @@ public record Cni(
         }
     }
 
-    /** Weave Net, which is no longer maintained. */
+    /**
+     * Weave Net, which is no longer maintained.
+     *
+     * @param encrypted Encrypt packets between nodes.
+     */
+    @Block("Weave Net")
     public record WeaveNet(boolean encrypted) {}
 
     /** Marks a user-managed CNI plugin. */
+    @Block("external pod network")
     public record External() {}
 
     /**
      * Flannel, which provides only pod-to-pod connectivity.
      *
-     * @param backend {@link #VXLAN} or {@link #HOST_GW}
-     * @param mtu the pod MTU, or null to derive it from the host network
+     * @param backend Transport between nodes: a VXLAN tunnel, or direct routes between nodes on the same network.
+     * @param mtu MTU of the pod network.
      */
-    public record Flannel(String backend, @Nullable Integer mtu) {
+    @Block("Flannel")
+    public record Flannel(
+            @Field(
+                    oneOf = {"vxlan", "host-gw"},
+                    or = "vxlan")
+            String backend,
+
+            @Field(in = MTU, shown = "the MTU of the host network, minus 50 with `vxlan`", like = "1450") @Nullable
+            Integer mtu) {
         /** Tunnels traffic between nodes. Works on any network. */
         public static final String VXLAN = "vxlan";
 

@@ -1,4 +1,11 @@
 package dev.kubeone.model.manifest;
 
-/** The container runtime; containerd is the only one. */
+import dev.kubeone.model.fields.Block;
+
+/**
+ * The container runtime; containerd is the only one.
+ *
+ * @param containerd containerd settings.
+ */
+@Block("container runtime")
 public record ContainerRuntime(Containerd containerd) {}

@@ -1,16 +1,19 @@
 package dev.kubeone.model.manifest;
 
+import dev.kubeone.model.fields.Block;
 import java.util.List;
 
 /**
  * The hosts that run the control plane with stacked etcd.
  *
- * @param nodeSets machines to provision at the provider instead of using pre-existing hosts
+ * @param hosts Control plane hosts. Use an odd number, because etcd requires a quorum.
+ * @param nodeSets Control plane machines to provision at the cloud provider, as an alternative to {@code hosts}.
  */
-public record ControlPlane(List<HostConfig> hosts, List<NodeSet> nodeSets) {
+@Block("control plane")
+public record ControlPlane(@Block("control plane host") List<HostConfig> hosts, List<NodeSet> nodeSets) {
     public ControlPlane {
-        hosts = hosts == null ? List.of() : List.copyOf(hosts);
-        nodeSets = nodeSets == null ? List.of() : List.copyOf(nodeSets);
+        hosts = List.copyOf(hosts);
+        nodeSets = List.copyOf(nodeSets);
     }
 
     /** Returns a control plane on pre-existing hosts. */

@@ -1,6 +1,13 @@
 package dev.kubeone.model.manifest;
 
+import static dev.kubeone.model.fields.NumberCheck.ETCD_QUOTA;
+import static dev.kubeone.model.fields.TextCheck.FEATURE_GATE;
+import static dev.kubeone.model.fields.TextCheck.FLAG;
+import static dev.kubeone.model.fields.TextCheck.VERSION;
+
 import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Field;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -8,17 +15,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Settings for control plane components. They take precedence over the built-in settings. */
+/**
+ * Settings for control plane components. They take precedence over the built-in settings.
+ *
+ * @param controllerManager kube-controller-manager.
+ * @param scheduler kube-scheduler.
+ * @param apiServer kube-apiserver.
+ * @param etcd etcd.
+ */
+@Block("control plane components")
 public record ControlPlaneComponents(Component controllerManager, Component scheduler, Component apiServer, Etcd etcd) {
-    static final ControlPlaneComponents DEFAULTS =
-            new ControlPlaneComponents(Component.DEFAULTS, Component.DEFAULTS, Component.DEFAULTS, Etcd.DEFAULTS);
-
-    public ControlPlaneComponents {
-        controllerManager = controllerManager == null ? Component.DEFAULTS : controllerManager;
-        scheduler = scheduler == null ? Component.DEFAULTS : scheduler;
-        apiServer = apiServer == null ? Component.DEFAULTS : apiServer;
-        etcd = etcd == null ? Etcd.DEFAULTS : etcd;
-    }
 
     /** Returns the components by the name of their field. */
     public Map<String, PodSettings> byField() {
@@ -36,54 +42,80 @@ public record ControlPlaneComponents(Component controllerManager, Component sche
         };
     }
 
-    /** The API server, the controller manager or the scheduler. */
+    /**
+     * The API server, the controller manager or the scheduler.
+     *
+     * @param flags Command-line flags, without leading dashes. They take precedence over the built-in flags.
+     * @param featureGates Feature gates for the component.
+     * @param extraArgs Flags that may repeat. The values of one name keep their order and replace the built-in value.
+     * @param extraEnvs Environment variables of the component.
+     * @param extraVolumes Host paths to mount. The component restarts when one of the manifest's {@code files} in them changes.
+     * @param patches kubeadm patches for the static pod, applied in order.
+     */
+    @Block("component settings")
     public record Component(
-            Map<String, String> flags,
+            @Field(keys = FLAG, like = "{v: \"4\"}") Map<String, String> flags,
+
+            @Field(keys = FEATURE_GATE, like = "{ContextualLogging: true}")
             Map<String, Boolean> featureGates,
-            List<NamedValue> extraArgs,
-            List<NamedValue> extraEnvs,
+
+            List<Flag> extraArgs,
+            List<Variable> extraEnvs,
             List<Volume> extraVolumes,
             List<Patch> patches)
             implements PodSettings {
-        static final Component DEFAULTS = new Component(Map.of(), Map.of(), List.of(), List.of(), List.of(), List.of());
 
         public Component {
-            flags = flags == null ? Map.of() : Sorted.copyOf(flags);
-            featureGates = featureGates == null ? Map.of() : Sorted.copyOf(featureGates);
-            extraArgs = extraArgs == null ? List.of() : List.copyOf(extraArgs);
-            extraEnvs = extraEnvs == null ? List.of() : List.copyOf(extraEnvs);
-            extraVolumes = extraVolumes == null ? List.of() : List.copyOf(extraVolumes);
-            patches = patches == null ? List.of() : List.copyOf(patches);
+            flags = Sorted.copyOf(flags);
+            featureGates = Sorted.copyOf(featureGates);
+            extraArgs = List.copyOf(extraArgs);
+            extraEnvs = List.copyOf(extraEnvs);
+            extraVolumes = List.copyOf(extraVolumes);
+            patches = List.copyOf(patches);
         }
     }
 
     /**
-     * @param quotaBackendBytes the maximum database size, or null for the etcd default
-     * @param autoCompactionRetention how much history to retain, or "" to rely on compaction by the API server
-     * @param autoCompactionMode {@code periodic}, {@code revision}, or ""
-     * @param version such as {@code 3.6.11}, or "" for the one that kubeadm selects
+     * @param quotaBackendBytes Maximum size of the etcd database in bytes.
+     * @param autoCompactionRetention Amount of history to retain, as a duration or a number.
+     * @param autoCompactionMode How {@code autoCompactionRetention} is interpreted.
+     * @param version A patch version of the etcd minor release that kubeadm installs. The image tag gets the suffix {@code -0}
+     *     unless the version has one.
+     * @param flags Command-line flags, without leading dashes. They take precedence over the built-in flags.
+     * @param extraArgs Flags that may repeat. The values of one name keep their order and replace the built-in value.
+     * @param extraEnvs Environment variables of the component.
+     * @param extraVolumes Host paths to mount. The component restarts when one of the manifest's {@code files} in them changes.
+     * @param patches kubeadm patches for the static pod, applied in order.
      */
     @RecordBuilder
+    @Block("etcd settings")
     public record Etcd(
-            @Nullable Long quotaBackendBytes,
-            String autoCompactionRetention,
+            @Field(in = ETCD_QUOTA, like = "8589934592") @Nullable
+            Long quotaBackendBytes,
+
+            @Field(like = "8h") String autoCompactionRetention,
+
+            @Field(
+                    oneOf = {"periodic", "revision"},
+                    like = "periodic")
             String autoCompactionMode,
+
+            @Field(is = VERSION, shown = "the version that kubeadm selects", like = "3.6.11")
             String version,
-            Map<String, String> flags,
-            List<NamedValue> extraArgs,
-            List<NamedValue> extraEnvs,
+
+            @Field(keys = FLAG, like = "{v: \"4\"}") Map<String, String> flags,
+            List<Flag> extraArgs,
+            List<Variable> extraEnvs,
             List<Volume> extraVolumes,
             List<Patch> patches)
             implements PodSettings {
-        static final Etcd DEFAULTS = new Etcd(null, "", "", "", Map.of(), List.of(), List.of(), List.of(), List.of());
 
         public Etcd {
-            version = version == null ? "" : version;
-            flags = flags == null ? Map.of() : Sorted.copyOf(flags);
-            extraArgs = extraArgs == null ? List.of() : List.copyOf(extraArgs);
-            extraEnvs = extraEnvs == null ? List.of() : List.copyOf(extraEnvs);
-            extraVolumes = extraVolumes == null ? List.of() : List.copyOf(extraVolumes);
-            patches = patches == null ? List.of() : List.copyOf(patches);
+            flags = Sorted.copyOf(flags);
+            extraArgs = List.copyOf(extraArgs);
+            extraEnvs = List.copyOf(extraEnvs);
+            extraVolumes = List.copyOf(extraVolumes);
+            patches = List.copyOf(patches);
         }
 
         /** The image tag of {@link #version}, if that Kubernetes version ships the same minor release of etcd. */

@@ -1,17 +1,38 @@
 package dev.kubeone.model.manifest;
 
+import static dev.kubeone.model.fields.TextCheck.FILE_MODE;
+
 import dev.kubeone.catalog.limits.InputLimit;
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Field;
+import dev.kubeone.model.fields.Field.Form;
 import java.util.List;
 
 /**
  * A file on hosts. At most one of {@code source}, {@code content} and {@code secret} is set; without any, the file is empty.
  *
- * @param source a path relative to the manifest
- * @param secret a secret reference
- * @param mode in octal, or "" for the default
- * @param hosts {@link #CONTROL_PLANE}, {@link #WORKERS}, hostnames and addresses; empty for all hosts
+ * @param path Absolute path on the hosts, without spaces or backslashes.
+ * @param source File with the content, relative to the manifest.
+ * @param content The content itself, which may be empty.
+ * @param secret The content of a file that must stay out of histories and logs.
+ * @param mode Permissions of the file, whose owner is root.
+ * @param hosts Where to write the file: {@code controlPlane}, {@code workers}, hostnames or addresses.
  */
-public record CustomFile(String path, String source, String content, String secret, String mode, List<String> hosts) {
+@Block("file")
+public record CustomFile(
+        @Field(required = true, like = "/etc/audit/policy.yaml")
+        String path,
+
+        @Field(like = "files/policy.yaml") String source,
+        @Field(as = Form.LINES) String content,
+
+        @Field(as = Form.SECRET_FILE, like = "beside:files/webhook.conf")
+        String secret,
+
+        @Field(is = FILE_MODE, shown = "`0644`, or `0600` for a secret", like = "\"0640\"")
+        String mode,
+
+        @Field(shown = "all hosts", like = "[controlPlane]") List<String> hosts) {
     /** In bytes. A script gets the content as a variable, which Linux limits to 128 KiB. */
     public static final int LARGEST = InputLimit.HOST_FILE.most();
 

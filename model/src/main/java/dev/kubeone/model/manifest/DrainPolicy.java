@@ -1,35 +1,42 @@
 package dev.kubeone.model.manifest;
 
+import static dev.kubeone.model.fields.NumberCheck.SECONDS;
+import static dev.kubeone.model.fields.TextCheck.BUDGET;
+
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Defaults;
+import dev.kubeone.model.fields.Field;
 import java.util.List;
 
 /**
  * Controls how nodes are drained. Each duration applies to one escalation level and starts when the previous level
  * ends.
  *
- * @param waitSeconds how long to retry evictions every few seconds without notifying anyone
- * @param notifySeconds how long to wait after notifying owners with an event on each blocking pod and
- *     PodDisruptionBudget
- * @param retrySeconds how long to retry evictions after that, at a longer interval
- * @param then the action if evictions are still blocked
- * @param forcedBy the person responsible for {@code then: force}; recorded in the run
- * @param emptyDir whether pods with emptyDir volumes may be evicted
- * @param unmanaged whether pods without a controller, which are not recreated, may be evicted
- * @param releasedBudgets patterns of the budgets that a controller releases when the node is cordoned
+ * @param waitSeconds How long to retry, every few seconds, evictions that a PodDisruptionBudget blocks.
+ * @param notifySeconds How long to wait after {@code waitSeconds} for pod owners, who are notified by an event on each pod.
+ * @param retrySeconds How long to retry evictions after {@code notifySeconds}, at a longer interval.
+ * @param then Action if evictions are still blocked: wait for an operator, skip the node, or delete the pods regardless of their
+ *     PodDisruptionBudgets.
+ * @param forcedBy Person responsible for {@code then: force}. Recorded in the run.
+ * @param emptyDir Whether to evict pods with emptyDir volumes, whose data is lost on eviction.
+ * @param unmanaged Whether to evict pods that are not managed by a controller.
+ * @param releasedBudgets PodDisruptionBudgets that allow no eviction until their controller sees the cordon. They do not block a
+ *     plan.
  */
+@Block("drain policy")
 public record DrainPolicy(
-        int waitSeconds,
-        int notifySeconds,
-        int retrySeconds,
-        Then then,
-        String forcedBy,
-        Pods emptyDir,
-        Pods unmanaged,
-        List<String> releasedBudgets) {
-    public static final DrainPolicy DEFAULT =
-            new DrainPolicy(120, 180, 600, Then.park, "", Pods.evict, Pods.refuse, List.of());
+        @Field(in = SECONDS, or = "120") int waitSeconds,
+        @Field(in = SECONDS, or = "180") int notifySeconds,
+        @Field(in = SECONDS, or = "600") int retrySeconds,
+        @Field(or = "park") Then then,
+        @Field(like = "alice") String forcedBy,
+        @Field(or = "evict") Pods emptyDir,
+        @Field(or = "refuse") Pods unmanaged,
+        @Field(is = BUDGET, like = "[databases/postgres-*]") List<String> releasedBudgets) {
+    public static final DrainPolicy DEFAULT = Defaults.of(DrainPolicy.class);
 
     public DrainPolicy {
-        releasedBudgets = releasedBudgets == null ? List.of() : List.copyOf(releasedBudgets);
+        releasedBudgets = List.copyOf(releasedBudgets);
     }
 
     /** The final escalation level. */

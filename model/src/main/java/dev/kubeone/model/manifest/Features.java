@@ -1,12 +1,42 @@
 package dev.kubeone.model.manifest;
 
+import static dev.kubeone.model.fields.NumberCheck.COUNT;
+import static dev.kubeone.model.fields.TextCheck.ABSOLUTE_PATH;
+import static dev.kubeone.model.fields.TextCheck.CLAIM;
+import static dev.kubeone.model.fields.TextCheck.DOMAIN;
+import static dev.kubeone.model.fields.TextCheck.HTTPS_URL;
+import static dev.kubeone.model.fields.TextCheck.NAMESPACE;
+import static dev.kubeone.model.fields.TextCheck.REGISTRY;
+import static dev.kubeone.model.fields.TextCheck.SIGNING_ALGORITHMS;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Field;
+import dev.kubeone.model.fields.Field.Form;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Optional cluster features. */
+/**
+ * Optional cluster features.
+ *
+ * @param coreDNS Cluster DNS settings.
+ * @param alwaysPullImages Pull images, and verify pull permissions, every time a pod starts.
+ * @param eventRateLimit Limit the rate of events that the API server accepts.
+ * @param podNodeSelector Add node selectors to pods based on their namespace.
+ * @param staticAuditLog Audit logging of API server requests.
+ * @param dynamicAuditLog Removed in Kubernetes 1.19.
+ * @param metricsServer Resource metrics for nodes and pods.
+ * @param openidConnect Authenticate users with an OpenID Connect provider.
+ * @param encryptionProviders Encrypt Secrets at rest in etcd.
+ * @param podSecurity Pod Security levels for namespaces without Pod Security labels.
+ * @param nodeLocalDNS DNS cache on each node.
+ * @param authenticationConfiguration Authenticate users with a structured authentication configuration.
+ * @param cisHardening Apply the CIS Kubernetes Benchmark: an audit log of at least 30 days and 10 files of 100 MB, one-hour service
+ *     account tokens, and an owner for etcd's data directory.
+ */
 @RecordBuilder
+@Block("features")
 public record Features(
         CoreDns coreDNS,
         Toggle alwaysPullImages,
@@ -14,30 +44,21 @@ public record Features(
         PodNodeSelector podNodeSelector,
         StaticAuditLog staticAuditLog,
         Toggle dynamicAuditLog,
+
+        @Field(or = "{enable: true}", shown = "`{enable: true}`")
         MetricsServer metricsServer,
+
         OpenIdConnect openidConnect,
         EncryptionProviders encryptionProviders,
         PodSecurity podSecurity,
+
+        @Field(
+                or = "{deploy: true}",
+                shown = "with Canal or Cilium, no cache unless the cluster has one; otherwise `{deploy: true}`")
         NodeLocalDns nodeLocalDNS,
+
         AuthenticationConfiguration authenticationConfiguration,
         Toggle cisHardening) {
-    public Features {
-        // Manifests in histories of older versions have only metrics-server.
-        coreDNS = coreDNS == null ? CoreDns.DEFAULTS : coreDNS;
-        alwaysPullImages = alwaysPullImages == null ? Toggle.OFF : alwaysPullImages;
-        eventRateLimit = eventRateLimit == null ? EventRateLimit.OFF : eventRateLimit;
-        podNodeSelector = podNodeSelector == null ? PodNodeSelector.OFF : podNodeSelector;
-        staticAuditLog = staticAuditLog == null ? StaticAuditLog.OFF : staticAuditLog;
-        dynamicAuditLog = dynamicAuditLog == null ? Toggle.OFF : dynamicAuditLog;
-        metricsServer = metricsServer == null ? new MetricsServer(true) : metricsServer;
-        openidConnect = openidConnect == null ? OpenIdConnect.OFF : openidConnect;
-        encryptionProviders = encryptionProviders == null ? EncryptionProviders.UNSET : encryptionProviders;
-        podSecurity = podSecurity == null ? PodSecurity.OFF : podSecurity;
-        nodeLocalDNS = nodeLocalDNS == null ? NodeLocalDns.UNSET : nodeLocalDNS;
-        authenticationConfiguration =
-                authenticationConfiguration == null ? AuthenticationConfiguration.OFF : authenticationConfiguration;
-        cisHardening = cisHardening == null ? Toggle.OFF : cisHardening;
-    }
 
     public FeaturesBuilder toBuilder() {
         return FeaturesBuilder.builder(this);
@@ -55,31 +76,49 @@ public record Features(
                 .build();
     }
 
-    /** A feature that has no settings other than {@code enable}. */
-    public record Toggle(boolean enable) {
-        static final Toggle OFF = new Toggle(false);
-    }
+    /**
+     * A feature that has no settings other than {@code enable}.
+     *
+     * @param enable Enable the feature.
+     */
+    @Block("%s")
+    public record Toggle(boolean enable) {}
 
     /**
      * Cluster DNS settings.
      *
-     * @param imageRepository overrides the image repository for CoreDNS, or ""
+     * @param replicas Number of CoreDNS replicas.
+     * @param deployPodDisruptionBudget Deploy a PodDisruptionBudget that keeps one replica running during drains.
+     * @param imageRepository Overrides the image repository for CoreDNS only.
      */
-    public record CoreDns(int replicas, boolean deployPodDisruptionBudget, String imageRepository) {
-        static final CoreDns DEFAULTS = new CoreDns(2, true, "");
-    }
+    @Block("CoreDNS")
+    public record CoreDns(
+            @Field(in = COUNT, or = "2", like = "3") int replicas,
+            @Field(or = "true") boolean deployPodDisruptionBudget,
 
-    /** Whether metrics-server is deployed. */
+            @Field(is = REGISTRY, like = "registry.example.com/coredns")
+            String imageRepository) {}
+
+    /**
+     * Whether metrics-server is deployed.
+     *
+     * @param enable Deploy metrics-server. True if the block is omitted.
+     */
+    @Block("metrics-server")
     public record MetricsServer(boolean enable) {}
 
     /**
      * Whether a DNS cache runs on each node.
      *
+     * @param deploy Deploy the DNS cache.
      * @param explicit whether the manifest has {@code deploy: true}; an unset field is stored as true without this
      */
+    @Block("node-local DNS")
     public record NodeLocalDns(
             boolean deploy,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean explicit) {
+
+            @Field(internal = true) @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+            boolean explicit) {
         public static final NodeLocalDns UNSET = new NodeLocalDns(true, false);
 
         public static NodeLocalDns of(boolean deploy) {
@@ -91,15 +130,34 @@ public record Features(
      * Pod Security levels for namespaces without Pod Security labels: {@code privileged}, {@code baseline} or {@code
      * restricted}.
      *
-     * @param enforce violating pods are rejected
-     * @param audit violations are recorded in the audit log
-     * @param warn violations produce a warning for the client
+     * @param enforce Reject pods that violate this level.
+     * @param audit Record pods that violate this level in the audit log.
+     * @param warn Return a warning for pods that violate this level.
+     * @param exemptions Exemptions from Pod Security admission.
      */
-    public record PodSecurity(String enforce, String audit, String warn, Exemptions exemptions) {
+    @Block("pod security")
+    public record PodSecurity(
+            @Field(
+                    oneOf = {"privileged", "baseline", "restricted"},
+                    or = "privileged",
+                    like = "baseline")
+            String enforce,
+
+            @Field(
+                    oneOf = {"privileged", "baseline", "restricted"},
+                    or = "privileged",
+                    like = "baseline")
+            String audit,
+
+            @Field(
+                    oneOf = {"privileged", "baseline", "restricted"},
+                    or = "privileged",
+                    like = "baseline")
+            String warn,
+
+            Exemptions exemptions) {
         /** The unrestricted level, which is the Kubernetes default. */
         public static final String PRIVILEGED = "privileged";
-
-        static final PodSecurity OFF = new PodSecurity(PRIVILEGED, PRIVILEGED, PRIVILEGED, Exemptions.NONE);
 
         /** Returns whether any level is stricter than {@code privileged}. */
         public boolean restricts() {
@@ -107,9 +165,21 @@ public record Features(
         }
     }
 
-    /** Exemptions from Pod Security admission by namespace, user or runtime class. */
-    public record Exemptions(List<String> namespaces, List<String> usernames, List<String> runtimeClasses) {
-        static final Exemptions NONE = new Exemptions(List.of(), List.of(), List.of());
+    /**
+     * Exemptions from Pod Security admission by namespace, user or runtime class.
+     *
+     * @param namespaces Exempt namespaces, in addition to {@code kube-system} and the namespaces of built-in components.
+     * @param usernames Exempt users.
+     * @param runtimeClasses Exempt runtime classes.
+     */
+    @Block("exemptions")
+    public record Exemptions(
+            @Field(is = NAMESPACE, like = "[monitoring]") List<String> namespaces,
+
+            @Field(like = "[\"system:serviceaccount:ci:builder\"]")
+            List<String> usernames,
+
+            @Field(is = DOMAIN, like = "[kata]") List<String> runtimeClasses) {
 
         public Exemptions {
             namespaces = List.copyOf(namespaces);
@@ -118,66 +188,121 @@ public record Features(
         }
     }
 
-    /** The EventRateLimit admission plugin. */
-    public record EventRateLimit(boolean enable, AdmissionFile config) {
-        static final EventRateLimit OFF = new EventRateLimit(false, AdmissionFile.NONE);
-    }
-
-    /** The PodNodeSelector admission plugin. */
-    public record PodNodeSelector(boolean enable, AdmissionFile config) {
-        static final PodNodeSelector OFF = new PodNodeSelector(false, AdmissionFile.NONE);
-    }
-
-    /** The path of an admission plugin's configuration file relative to the manifest, or "". */
-    public record AdmissionFile(String configFilePath) {
-        static final AdmissionFile NONE = new AdmissionFile("");
-    }
-
-    /** Audit logging of API server requests. */
-    public record StaticAuditLog(boolean enable, AuditLogConfig config) {
-        static final StaticAuditLog OFF = new StaticAuditLog(false, AuditLogConfig.DEFAULTS);
-    }
-
     /**
-     * @param policyFilePath an audit policy relative to the manifest, or "" for the built-in policy
-     * @param logMaxAge in days
-     * @param logMaxBackup the number of files
-     * @param logMaxSize in megabytes
+     * The EventRateLimit admission plugin.
+     *
+     * @param enable Enable the feature.
+     * @param config Admission plugin configuration.
      */
-    public record AuditLogConfig(
-            String policyFilePath, String logPath, int logMaxAge, int logMaxBackup, int logMaxSize) {
-        static final AuditLogConfig DEFAULTS = new AuditLogConfig("", "/var/log/kubernetes/audit.log", 30, 3, 100);
-    }
-
-    /** Authentication with an OpenID Connect provider. */
-    public record OpenIdConnect(boolean enable, OpenIdConnectConfig config) {
-        static final OpenIdConnect OFF = new OpenIdConnect(false, OpenIdConnectConfig.DEFAULTS);
-    }
-
-    /** The API server's {@code --oidc-…} flags; {@code -} as a prefix means none. */
-    public record OpenIdConnectConfig(
-            String issuerUrl,
-            String clientId,
-            String usernameClaim,
-            String usernamePrefix,
-            String groupsClaim,
-            String groupsPrefix,
-            String requiredClaim,
-            String signingAlgs,
-            String caFile) {
-        static final OpenIdConnectConfig DEFAULTS =
-                new OpenIdConnectConfig("", "kubernetes", "sub", "oidc:", "groups", "oidc:", "", "RS256", "");
-    }
+    @Block("event rate limit")
+    public record EventRateLimit(boolean enable, AdmissionFile config) {}
 
     /**
-     * @param customEncryptionConfiguration a reference to a user-provided configuration, or ""
+     * The PodNodeSelector admission plugin.
+     *
+     * @param enable Enable the feature.
+     * @param config Admission plugin configuration.
+     */
+    @Block("pod node selector")
+    public record PodNodeSelector(boolean enable, AdmissionFile config) {}
+
+    /**
+     * The path of an admission plugin's configuration file relative to the manifest, or "".
+     *
+     * @param configFilePath Path to the admission plugin's configuration file, relative to the manifest.
+     */
+    @Block("admission file")
+    public record AdmissionFile(
+            @Field(like = "./admission.yaml") String configFilePath) {}
+
+    /**
+     * Audit logging of API server requests.
+     *
+     * @param enable Enable audit logging.
+     * @param config Audit log settings.
+     */
+    @Block("audit log")
+    public record StaticAuditLog(boolean enable, AuditLogConfig config) {}
+
+    /**
+     * @param policyFilePath Path to an audit policy file, relative to the manifest.
+     * @param logPath Path of the audit log on control plane hosts.
+     * @param logMaxAge Number of days to retain rotated log files.
+     * @param logMaxBackup Number of rotated log files to retain.
+     * @param logMaxSize Maximum size of a log file in megabytes.
+     */
+    @Block("audit log settings")
+    public record AuditLogConfig(
+            @Field(
+                    shown = "a built-in policy that logs metadata for all requests except health and lease reads",
+                    like = "./audit-policy.yaml")
+            String policyFilePath,
+
+            @Field(is = ABSOLUTE_PATH, or = "/var/log/kubernetes/audit.log")
+            String logPath,
+
+            @Field(or = "30") int logMaxAge,
+            @Field(or = "3") int logMaxBackup,
+            @Field(or = "100") int logMaxSize) {}
+
+    /**
+     * Authentication with an OpenID Connect provider.
+     *
+     * @param enable Enable OpenID Connect authentication.
+     * @param config OpenID Connect settings.
+     */
+    @Block("OpenID Connect")
+    public record OpenIdConnect(boolean enable, OpenIdConnectConfig config) {}
+
+    /**
+     * The API server's {@code --oidc-…} flags; {@code -} as a prefix means none.
+     *
+     * @param issuerUrl URL of the OpenID Connect issuer.
+     * @param clientId Client ID that tokens must be issued for.
+     * @param usernameClaim Claim to use as the username.
+     * @param usernamePrefix Prefix for usernames. {@code -} disables the prefix.
+     * @param groupsClaim Claim that contains the user's groups.
+     * @param groupsPrefix Prefix for group names. {@code -} disables the prefix.
+     * @param requiredClaim Claim and value that a token must contain.
+     * @param signingAlgs Accepted signing algorithms.
+     * @param caFile Path to the issuer's CA certificates on the control plane hosts.
+     */
+    @Block("OpenID Connect settings")
+    public record OpenIdConnectConfig(
+            @Field(is = HTTPS_URL, like = "https://login.example.com")
+            String issuerUrl,
+
+            @Field(or = "kubernetes") String clientId,
+            @Field(or = "sub") String usernameClaim,
+            @Field(or = "oidc:") String usernamePrefix,
+            @Field(or = "groups") String groupsClaim,
+            @Field(or = "oidc:") String groupsPrefix,
+            @Field(is = CLAIM, like = "department=ops") String requiredClaim,
+
+            @Field(is = SIGNING_ALGORITHMS, or = "RS256", like = "\"RS256,ES256\"")
+            String signingAlgs,
+
+            @Field(
+                    is = ABSOLUTE_PATH,
+                    shown = "the CA certificates in the API server image",
+                    like = "/etc/kubernetes/pki/oidc-ca.crt")
+            String caFile) {}
+
+    /**
+     * @param enable Encrypt Secrets. {@code false} decrypts those of an existing cluster.
+     * @param customEncryptionConfiguration Reference to a custom EncryptionConfiguration, which contains keys.
      * @param explicit whether the manifest has {@code enable: false}; an unset field is stored as false without this
      */
+    @Block("encryption at rest")
     public record EncryptionProviders(
+            @Field(shown = "`true` for a new cluster; an existing one keeps what it has")
             boolean enable,
+
+            @Field(as = Form.SECRET, shown = "generated with a random key", like = "file:/etc/kubeone/encryption.yaml")
             String customEncryptionConfiguration,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean explicit) {
-        static final EncryptionProviders UNSET = of(null, "");
+
+            @Field(internal = true) @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+            boolean explicit) {
 
         /** @param enable null if it is unset */
         public static EncryptionProviders of(@Nullable Boolean enable, String custom) {
@@ -189,8 +314,12 @@ public record Features(
         }
     }
 
-    /** @param configFilePath an AuthenticationConfiguration relative to the manifest, or "" */
-    public record AuthenticationConfiguration(boolean enable, String configFilePath) {
-        static final AuthenticationConfiguration OFF = new AuthenticationConfiguration(false, "");
-    }
+    /**
+     * @param enable Enable the feature.
+     * @param configFilePath Path to an AuthenticationConfiguration, relative to the manifest.
+     */
+    @Block("authentication configuration")
+    public record AuthenticationConfiguration(
+            boolean enable,
+            @Field(like = "authentication.yaml") String configFilePath) {}
 }

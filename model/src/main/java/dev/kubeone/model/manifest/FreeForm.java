@@ -11,12 +11,10 @@ import java.util.TreeMap;
 public final class FreeForm {
     private FreeForm() {}
 
-    /** Returns a sorted, deeply immutable copy, or an empty map for null. */
+    /** Returns a sorted, deeply immutable copy. */
     static Map<String, Object> copyOf(Map<String, Object> map) {
         Map<String, Object> copy = new TreeMap<>();
-        if (map != null) {
-            map.forEach((key, value) -> copy.put(key, fixed(value)));
-        }
+        map.forEach((key, value) -> copy.put(key, fixed(value)));
         return Collections.unmodifiableMap(copy);
     }
 

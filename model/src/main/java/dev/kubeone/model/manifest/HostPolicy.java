@@ -1,15 +1,24 @@
 package dev.kubeone.model.manifest;
 
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Defaults;
+import dev.kubeone.model.fields.Field;
+
 /**
  * Controls how pre-existing host configuration that conflicts with Kubernetes is handled.
  *
- * @param firewall the action if ufw or firewalld is active
- * @param selinux the action if SELinux is enforcing
- * @param containerRuntimes whether Docker, podman and the distribution's containerd may be removed if they conflict
- *     with the containerd package
+ * @param firewall Action if ufw or firewalld is active: allow traffic from the cluster's hosts and pods, leave the firewall
+ *     unchanged, or disable it until a reset.
+ * @param selinux Action if SELinux is enforcing: leave it unchanged, or set it to permissive until a reset.
+ * @param containerRuntimes Action if the containerd package conflicts with Docker, podman or the distribution's containerd, or if a
+ *     node runs a containerd or runc that is not from a package: reject the host, or replace that runtime.
  */
-public record HostPolicy(Firewall firewall, Selinux selinux, ContainerRuntimes containerRuntimes) {
-    public static final HostPolicy DEFAULT = new HostPolicy(Firewall.open, Selinux.keep, ContainerRuntimes.keep);
+@Block("host policy")
+public record HostPolicy(
+        @Field(or = "open") Firewall firewall,
+        @Field(or = "keep") Selinux selinux,
+        @Field(or = "keep") ContainerRuntimes containerRuntimes) {
+    public static final HostPolicy DEFAULT = Defaults.of(HostPolicy.class);
 
     /** The action for an active firewall. */
     public enum Firewall {

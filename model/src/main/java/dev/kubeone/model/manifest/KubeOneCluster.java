@@ -1,6 +1,14 @@
 package dev.kubeone.model.manifest;
 
+import static dev.kubeone.model.fields.TextCheck.AGE_RECIPIENT;
+import static dev.kubeone.model.fields.TextCheck.CERTIFICATES;
+import static dev.kubeone.model.fields.TextCheck.CLUSTER_NAME;
+import static dev.kubeone.model.fields.TextCheck.LABEL_NAME;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Field;
+import dev.kubeone.model.fields.Field.Form;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,22 +17,72 @@ import java.util.stream.Stream;
 /**
  * The desired state of a cluster: a {@code kubeone.k8c.io/v1beta2} {@code KubeOneCluster} document with defaults
  * applied.
+ *
+ * @param apiVersion Version of the manifest format.
+ * @param kind Kind of the document.
+ * @param name Name of the cluster.
+ * @param controlPlane Hosts that run the control plane and etcd.
+ * @param staticWorkers Pre-existing worker hosts.
+ * @param apiEndpoint Endpoint that clients and nodes use to reach the API server.
+ * @param cloudProvider Cloud provider of the hosts. Exactly one must be set.
+ * @param versions Versions to install.
+ * @param containerRuntime Container runtime settings.
+ * @param clusterNetwork Cluster network settings.
+ * @param proxy Proxy settings for the hosts.
+ * @param addons Built-in and user-provided Kubernetes manifests to apply.
+ * @param systemPackages Package repository settings.
+ * @param registryConfiguration Overrides the registry for all images.
+ * @param features Optional cluster features.
+ * @param packageSources Download locations for packages and binaries. Not available in KubeOne.
+ * @param kubeletConfig Kubelet settings for all hosts. Per-host settings take precedence.
+ * @param dynamicWorkers Workers provisioned by machine-controller.
+ * @param machineController machine-controller settings.
+ * @param operatingSystemManager operating-system-manager settings.
+ * @param caBundle Deprecated. Use {@code certificateAuthority.bundle}.
+ * @param certificateAuthority Trusted CA certificates and the validity periods of cluster certificates.
+ * @param helmReleases Helm releases to manage, deployed in the order listed.
+ * @param loggingConfig Container log rotation settings.
+ * @param tlsCipherSuites TLS cipher suites per component.
+ * @param controlPlaneComponents Settings for control plane components.
+ * @param drain Controls how nodes are drained before maintenance. Not available in KubeOne.
+ * @param upgrade Controls how upgrades, patches and reboots are rolled out. Not available in KubeOne.
+ * @param hostPolicy Controls how host configuration that conflicts with Kubernetes is handled. Not available in KubeOne.
+ * @param journald Settings of systemd-journald on the hosts.
+ * @param kubeadm Settings of kubeadm itself. Not available in KubeOne.
+ * @param files Files to write on control planes and static workers. Not available in KubeOne.
+ * @param hooks Scripts and Jobs that run around the drain of each node. Not available in KubeOne.
+ * @param backupRecipients Public keys for which backups are encrypted. If empty, the cluster keeps those that it has. Not available
+ *     in KubeOne.
+ * @param site Site whose workers manage the cluster, as in their {@code KUBEONE_SITE}. Not available in KubeOne.
  */
 @RecordBuilder
+@Block("manifest")
 public record KubeOneCluster(
+        @Field(oneOf = KubeOneCluster.API_VERSION, required = true, like = KubeOneCluster.API_VERSION)
         String apiVersion,
+
+        @Field(oneOf = KubeOneCluster.KIND, required = true, like = KubeOneCluster.KIND)
         String kind,
+
+        @Field(is = CLUSTER_NAME, required = true, like = "demo")
         String name,
-        ControlPlane controlPlane,
+
+        @Field(required = true) ControlPlane controlPlane,
         StaticWorkers staticWorkers,
         ApiEndpoint apiEndpoint,
-        CloudProvider cloudProvider,
+        @Field(like = "{none: {}}") CloudProvider cloudProvider,
+
+        @Field(required = true, like = "{kubernetes: " + Field.DEFAULT_VERSION + "}")
         Versions versions,
+
         ContainerRuntime containerRuntime,
         ClusterNetwork clusterNetwork,
         Proxy proxy,
         Addons addons,
+
+        @Field(or = "{configureRepositories: true}", shown = "`{configureRepositories: true}`")
         SystemPackages systemPackages,
+
         RegistryConfiguration registryConfiguration,
         Features features,
         PackageSources packageSources,
@@ -32,7 +90,7 @@ public record KubeOneCluster(
         List<DynamicWorker> dynamicWorkers,
         MachineController machineController,
         OperatingSystemManager operatingSystemManager,
-        String caBundle,
+        @Field(is = CERTIFICATES, as = Form.LINES) String caBundle,
         CertificateAuthority certificateAuthority,
         List<HelmRelease> helmReleases,
         LoggingConfig loggingConfig,
@@ -45,31 +103,21 @@ public record KubeOneCluster(
         Kubeadm kubeadm,
         List<CustomFile> files,
         Hooks hooks,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> backupRecipients,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) String site) {
+
+        @Field(is = AGE_RECIPIENT, like = "[age1ydj97npncsx472cq0729qts2xlz7lkagfnfvcatv560xrtrp33ys9wzmh4]")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<String> backupRecipients,
+
+        @Field(is = LABEL_NAME, like = "berlin") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String site) {
+    public static final String API_VERSION = "kubeone.k8c.io/v1beta2";
+    public static final String KIND = "KubeOneCluster";
+
     public KubeOneCluster {
-        // These fields are absent in histories of older versions.
-        kubeletConfig = kubeletConfig == null ? KubeletConfig.DEFAULTS : kubeletConfig;
-        dynamicWorkers = dynamicWorkers == null ? List.of() : List.copyOf(dynamicWorkers);
-        machineController = machineController == null ? new MachineController(null) : machineController;
-        operatingSystemManager =
-                operatingSystemManager == null ? new OperatingSystemManager(null, false) : operatingSystemManager;
-        caBundle = caBundle == null ? "" : caBundle;
-        certificateAuthority = certificateAuthority == null ? CertificateAuthority.DEFAULTS : certificateAuthority;
-        helmReleases = helmReleases == null ? List.of() : List.copyOf(helmReleases);
-        loggingConfig = loggingConfig == null ? LoggingConfig.DEFAULTS : loggingConfig;
-        tlsCipherSuites = tlsCipherSuites == null ? TlsCipherSuites.DEFAULTS : tlsCipherSuites;
-        controlPlaneComponents =
-                controlPlaneComponents == null ? ControlPlaneComponents.DEFAULTS : controlPlaneComponents;
-        drain = drain == null ? DrainPolicy.DEFAULT : drain;
-        upgrade = upgrade == null ? UpgradePolicy.DEFAULT : upgrade;
-        hostPolicy = hostPolicy == null ? HostPolicy.DEFAULT : hostPolicy;
-        journald = journald == null ? Journald.DEFAULTS : journald;
-        kubeadm = kubeadm == null ? Kubeadm.DEFAULTS : kubeadm;
-        files = files == null ? List.of() : List.copyOf(files);
-        hooks = hooks == null ? Hooks.NONE : hooks;
-        backupRecipients = backupRecipients == null ? List.of() : List.copyOf(backupRecipients);
-        site = site == null ? "" : site;
+        dynamicWorkers = List.copyOf(dynamicWorkers);
+        helmReleases = List.copyOf(helmReleases);
+        files = List.copyOf(files);
+        backupRecipients = List.copyOf(backupRecipients);
     }
 
     public KubeOneCluster withHosts(ControlPlane controlPlane, StaticWorkers staticWorkers) {

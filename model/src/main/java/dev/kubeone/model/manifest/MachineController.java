@@ -1,6 +1,11 @@
 package dev.kubeone.model.manifest;
 
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Field;
 import org.jspecify.annotations.Nullable;
 
-/** @param deploy whether machine-controller is deployed; null until defaults are applied */
-public record MachineController(@Nullable Boolean deploy) {}
+/** @param deploy Deploy machine-controller, which provisions dynamic workers. */
+@Block("machine-controller")
+public record MachineController(
+        @Field(shown = "true for all providers except `none`", like = "true") @Nullable
+        Boolean deploy) {}

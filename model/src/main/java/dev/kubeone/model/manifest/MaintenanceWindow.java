@@ -1,5 +1,10 @@
 package dev.kubeone.model.manifest;
 
+import static dev.kubeone.model.fields.TextCheck.TIME_OF_DAY;
+import static dev.kubeone.model.fields.TextCheck.TIME_ZONE;
+
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Field;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -14,12 +19,26 @@ import java.util.stream.Stream;
 /**
  * A weekly time window in which disruptive operations may start.
  *
- * @param days lowercase day names such as "saturday"; empty for every day
- * @param from the start time, such as "22:00"
- * @param until the end time; on the next day if it is not later than {@code from}
- * @param timeZone a time zone ID such as "Europe/Berlin"
+ * @param days Days on which the window opens. If empty, it opens every day.
+ * @param from Start time of the window.
+ * @param until End time of the window. If it is not later than {@code from}, the window ends on the next day.
+ * @param timeZone Time zone of {@code from} and {@code until}.
  */
-public record MaintenanceWindow(List<String> days, String from, String until, String timeZone) {
+@Block("maintenance window")
+public record MaintenanceWindow(
+        @Field(
+                oneOf = {"monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"},
+                like = "[saturday, sunday]")
+        List<String> days,
+
+        @Field(is = TIME_OF_DAY, required = true, like = "\"22:00\"")
+        String from,
+
+        @Field(is = TIME_OF_DAY, required = true, like = "\"04:00\"")
+        String until,
+
+        @Field(is = TIME_ZONE, or = "UTC", like = "Europe/Berlin")
+        String timeZone) {
     /** Every day recurs within a week. The extra day allows for daylight saving time changes. */
     private static final int DAYS_AHEAD = 8;
 

@@ -1,9 +1,16 @@
 package dev.kubeone.model.manifest;
 
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Field;
 import org.jspecify.annotations.Nullable;
 
 /**
- * @param deploy whether operating-system-manager is deployed; null until defaults are applied
- * @param enableNonRootDeviceOwnership whether devices on workers are owned by the pod's user
+ * @param deploy Deploy operating-system-manager, which configures dynamic workers.
+ * @param enableNonRootDeviceOwnership Set device ownership on workers to the pod's user.
  */
-public record OperatingSystemManager(@Nullable Boolean deploy, boolean enableNonRootDeviceOwnership) {}
+@Block("operating-system-manager")
+public record OperatingSystemManager(
+        @Field(shown = "same as `machineController.deploy`", like = "true") @Nullable
+        Boolean deploy,
+
+        boolean enableNonRootDeviceOwnership) {}

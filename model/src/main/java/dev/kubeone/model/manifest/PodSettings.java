@@ -1,5 +1,13 @@
 package dev.kubeone.model.manifest;
 
+import static dev.kubeone.model.fields.TextCheck.ABSOLUTE_PATH;
+import static dev.kubeone.model.fields.TextCheck.FLAG;
+import static dev.kubeone.model.fields.TextCheck.LABEL_NAME;
+import static dev.kubeone.model.fields.TextCheck.VARIABLE;
+
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Field;
+import dev.kubeone.model.fields.Field.Form;
 import java.util.List;
 import java.util.Map;
 
@@ -9,9 +17,9 @@ public interface PodSettings {
     Map<String, String> flags();
 
     /** Flags that may repeat. The values of one name keep their order. */
-    List<NamedValue> extraArgs();
+    List<Flag> extraArgs();
 
-    List<NamedValue> extraEnvs();
+    List<Variable> extraEnvs();
 
     List<Volume> extraVolumes();
 
@@ -24,15 +32,72 @@ public interface PodSettings {
                 || extraArgs().stream().anyMatch(argument -> argument.name().equals(flag));
     }
 
-    /** A flag or an environment variable. */
-    record NamedValue(String name, String value) {}
+    /**
+     * @param name Name of the flag, without leading dashes.
+     * @param value Value of the flag.
+     */
+    @Block("flag")
+    record Flag(
+            @Field(is = FLAG, required = true, like = "service-account-issuer")
+            String name,
 
-    /** @param pathType the type of a {@code hostPath} volume, or "" for no check */
-    record Volume(String name, String hostPath, String mountPath, boolean readOnly, String pathType) {}
+            @Field(like = "https://issuer.example.com") String value) {}
 
     /**
-     * @param type {@code strategic}, {@code merge} or {@code json}
-     * @param patch YAML or JSON
+     * @param name Name of the variable.
+     * @param value Value of the variable. It is not treated as a secret.
      */
-    record Patch(String type, String patch) {}
+    @Block("environment variable")
+    record Variable(
+            @Field(is = VARIABLE, required = true, like = "GOGC")
+            String name,
+
+            @Field(like = "\"200\"") String value) {}
+
+    /**
+     * @param name Name of the volume.
+     * @param hostPath Path on the host.
+     * @param mountPath Path in the container.
+     * @param readOnly Mount the volume read-only.
+     * @param pathType What must exist at {@code hostPath}.
+     */
+    @Block("volume")
+    record Volume(
+            @Field(is = LABEL_NAME, required = true, like = "audit")
+            String name,
+
+            @Field(is = ABSOLUTE_PATH, required = true, like = "/etc/audit")
+            String hostPath,
+
+            @Field(is = ABSOLUTE_PATH, required = true, like = "/etc/audit")
+            String mountPath,
+
+            boolean readOnly,
+
+            @Field(
+                    oneOf = {
+                        "DirectoryOrCreate",
+                        "Directory",
+                        "FileOrCreate",
+                        "File",
+                        "Socket",
+                        "CharDevice",
+                        "BlockDevice"
+                    },
+                    like = "Directory")
+            String pathType) {}
+
+    /**
+     * @param type Format of the patch.
+     * @param patch The patch, as YAML or JSON text.
+     */
+    @Block("patch")
+    record Patch(
+            @Field(
+                    oneOf = {"strategic", "merge", "json"},
+                    or = "strategic")
+            String type,
+
+            @Field(as = Form.LINES, required = true, like = "\"metadata: {labels: {team: platform}}\"")
+            String patch) {}
 }

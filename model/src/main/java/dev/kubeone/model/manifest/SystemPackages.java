@@ -1,4 +1,11 @@
 package dev.kubeone.model.manifest;
 
-/** Whether package repositories are configured on hosts. */
+import dev.kubeone.model.fields.Block;
+
+/**
+ * Whether package repositories are configured on hosts.
+ *
+ * @param configureRepositories Configure package repositories on the hosts. True if the block is omitted.
+ */
+@Block("system packages")
 public record SystemPackages(boolean configureRepositories) {}

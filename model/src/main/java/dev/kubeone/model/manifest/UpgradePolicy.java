@@ -1,5 +1,16 @@
 package dev.kubeone.model.manifest;
 
+import static dev.kubeone.model.fields.NumberCheck.MINUTES;
+import static dev.kubeone.model.fields.NumberCheck.POSITIVE_MINUTES;
+import static dev.kubeone.model.fields.TextCheck.HOSTS;
+import static dev.kubeone.model.fields.TextCheck.HOSTS_OR_NONE;
+import static dev.kubeone.model.fields.TextCheck.LABEL_VALUE;
+import static dev.kubeone.model.fields.TextCheck.METADATA_KEY;
+import static dev.kubeone.model.fields.TextCheck.VERSION;
+
+import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Defaults;
+import dev.kubeone.model.fields.Field;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
@@ -9,50 +20,50 @@ import java.util.TreeMap;
 /**
  * Controls how an upgrade is rolled out. Host counts are numbers or percentages, such as "2" or "25%".
  *
- * @param through patch versions for intermediate minor releases; defaults to the latest known version
- * @param maxUnavailable the maximum number of ungrouped workers to upgrade in parallel
- * @param growing whether the batch size doubles after each batch, up to the limit
- * @param failureBudget the number of failed workers that can be quarantined before the run waits for an operator
- * @param groups worker groups with separate limits; a worker belongs to the first matching group
- * @param windows the maintenance windows; empty means no restriction
- * @param gates additional checks after each batch; absent in histories of older versions
- * @param returnMinutes how long the run waits at the end to upgrade unreachable quarantined workers; 0 disables waiting
- * @param controlPlane {@link #FAST} or {@link #KUBEADM}
- * @param rebootMinutes how long a host may take to return from a reboot
+ * @param through Patch versions to use for intermediate minor releases, instead of the latest known ones.
+ * @param maxUnavailable Maximum number of ungrouped static workers to upgrade in parallel. The very first worker is upgraded alone.
+ * @param growing Double the batch size after each batch, up to the limit.
+ * @param failureBudget Number of failed static workers that can be quarantined before the run waits for an operator.
+ * @param groups Worker groups with separate limits. A worker belongs to the first group that matches its labels.
+ * @param windows Maintenance windows in which control plane upgrades and worker batches can start. Outside a window, the run waits
+ *     at a safe point.
+ * @param gates Checks that must pass before workers are upgraded and after each batch, in addition to workload availability.
+ * @param returnMinutes How long a run waits at the end for unreachable quarantined static workers, to upgrade them if they come
+ *     back. With 0, the run finishes immediately as done in part.
+ * @param controlPlane How the static pods of a control plane are replaced: together, or one at a time by kubeadm. A single control
+ *     plane always uses kubeadm.
+ * @param rebootMinutes How long a host may take to return from a reboot.
  */
 @RecordBuilder
+@Block("upgrade policy")
 public record UpgradePolicy(
-        List<String> through,
-        String maxUnavailable,
+        @Field(is = VERSION, like = "[1.34.4]") List<String> through,
+        @Field(is = HOSTS, or = "1", like = "25%") String maxUnavailable,
         boolean growing,
-        String failureBudget,
+        @Field(is = HOSTS_OR_NONE, or = "1", like = "5%") String failureBudget,
         List<Group> groups,
         List<MaintenanceWindow> windows,
         UpgradeGates gates,
-        int returnMinutes,
+        @Field(in = MINUTES, or = "0", like = "240") int returnMinutes,
+
+        @Field(
+                oneOf = {"fast", "kubeadm"},
+                or = "fast")
         String controlPlane,
-        int rebootMinutes) {
+
+        @Field(in = POSITIVE_MINUTES, or = "20") int rebootMinutes) {
     /** Replaces the static pods of a control plane together. */
     public static final String FAST = "fast";
 
     /** Lets kubeadm replace the static pods one at a time. */
     public static final String KUBEADM = "kubeadm";
 
-    /** The firmware of a server alone can take ten minutes. */
-    private static final int REBOOT_MINUTES = 20;
-
-    public static final UpgradePolicy DEFAULT = new UpgradePolicy(
-            List.of(), "1", false, "1", List.of(), List.of(), UpgradeGates.NONE, 0, FAST, REBOOT_MINUTES);
+    public static final UpgradePolicy DEFAULT = Defaults.of(UpgradePolicy.class);
 
     public UpgradePolicy {
-        through = through == null ? List.of() : List.copyOf(through);
-        maxUnavailable = maxUnavailable == null || maxUnavailable.isEmpty() ? "1" : maxUnavailable;
-        failureBudget = failureBudget == null || failureBudget.isEmpty() ? "1" : failureBudget;
-        groups = groups == null ? List.of() : List.copyOf(groups);
-        windows = windows == null ? List.of() : List.copyOf(windows);
-        gates = gates == null ? UpgradeGates.NONE : gates;
-        controlPlane = controlPlane == null ? FAST : controlPlane;
-        rebootMinutes = rebootMinutes == 0 ? REBOOT_MINUTES : rebootMinutes;
+        through = List.copyOf(through);
+        groups = List.copyOf(groups);
+        windows = List.copyOf(windows);
     }
 
     public UpgradePolicyBuilder toBuilder() {
@@ -62,9 +73,15 @@ public record UpgradePolicy(
     /**
      * A group of workers that share a limit.
      *
-     * @param matchLabels selects workers by their labels in the manifest
+     * @param matchLabels Selects workers by their labels in the manifest.
+     * @param maxUnavailable Maximum number of workers in the group to upgrade in parallel.
      */
-    public record Group(Map<String, String> matchLabels, String maxUnavailable) {
+    @Block("worker group")
+    public record Group(
+            @Field(keys = METADATA_KEY, is = LABEL_VALUE, required = true, like = "{tier: database}")
+            Map<String, String> matchLabels,
+
+            @Field(is = HOSTS, or = "1", like = "2") String maxUnavailable) {
         public Group {
             matchLabels = Collections.unmodifiableMap(new TreeMap<>(matchLabels));
         }

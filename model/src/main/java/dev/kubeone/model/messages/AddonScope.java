@@ -13,7 +13,7 @@ public record AddonScope(List<String> onlyAddons) {
     public static final List<String> DIRECTORY = List.of("user-addons", "user-addons.after-releases");
 
     public AddonScope {
-        onlyAddons = onlyAddons == null ? List.of() : List.copyOf(onlyAddons);
+        onlyAddons = List.copyOf(onlyAddons);
     }
 
     public boolean includes(Subject subject) {

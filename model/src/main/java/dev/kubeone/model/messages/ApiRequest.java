@@ -10,11 +10,11 @@ import java.util.List;
  * Requests the Kubernetes API facts, given the host facts.
  *
  * @param hosts empty in a {@link #brief} request
- * @param kind the kind of run, which determines what is observed; null in older histories
- * @param files for a reconcile, the addons to compare the cluster's objects with; null in older histories
+ * @param kind the kind of run, which determines what is observed
+ * @param files for a reconcile, the addons to compare the cluster's objects with
  * @param allDifferences whether to report all object differences instead of only the first few
  * @param withoutProbePods whether to omit the probe pods, although the kind of run uses them
- * @param formerControlPlanes used if no control plane of the manifest has the cluster's credentials; null in older histories
+ * @param formerControlPlanes used if no control plane of the manifest has the cluster's credentials
  */
 public record ApiRequest(
         KubeOneCluster manifest,
@@ -26,25 +26,7 @@ public record ApiRequest(
         List<HostConfig> formerControlPlanes) {
 
     public ApiRequest {
-        formerControlPlanes = formerControlPlanes == null ? List.of() : List.copyOf(formerControlPlanes);
-        kind = kind == null ? RunKind.INSTALL : kind;
-        files = files == null ? FileBundle.EMPTY : files;
-    }
-
-    /** Uses only the manifest's control planes. */
-    public ApiRequest(
-            KubeOneCluster manifest,
-            List<HostFacts> hosts,
-            RunKind kind,
-            FileBundle files,
-            boolean allDifferences,
-            boolean withoutProbePods) {
-        this(manifest, hosts, kind, files, allDifferences, withoutProbePods, List.of());
-    }
-
-    /** Requests only the first few differences. */
-    public ApiRequest(KubeOneCluster manifest, List<HostFacts> hosts, RunKind kind, FileBundle files) {
-        this(manifest, hosts, kind, files, false, false);
+        formerControlPlanes = List.copyOf(formerControlPlanes);
     }
 
     /**
@@ -52,7 +34,7 @@ public record ApiRequest(
      * and safety facts. Its result is valid only if all control planes turn out to be healthy members.
      */
     public static ApiRequest brief(KubeOneCluster manifest, RunKind kind, FileBundle files, boolean allDifferences) {
-        return new ApiRequest(manifest, List.of(), kind, files, allDifferences, true);
+        return new ApiRequest(manifest, List.of(), kind, files, allDifferences, true, List.of());
     }
 
     /** Whether the facts are to be observed. */

@@ -3,13 +3,9 @@ package dev.kubeone.model.messages;
 /**
  * Approves only the plan with the given hash, or one part of it.
  *
- * @param part the title of the stage that awaits approval, or "" for the plan; absent from older histories
+ * @param part the title of the stage that awaits approval, or "" for the plan
  */
 public record ApproveRequest(String planHash, String who, String part) implements AttributedRequest<ApproveRequest> {
-
-    public ApproveRequest {
-        part = part == null ? "" : part;
-    }
 
     @Override
     public ApproveRequest by(String principal) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure why the step is parked, or null
  * @param quarantined whether the step is skipped because its host is quarantined
  * @param forcedBy the user who forced the step, or ""
- * @param warnings warnings from the step's result; absent from older histories
+ * @param warnings warnings from the step's result
  */
 @RecordBuilder
 public record CarriedStep(
@@ -31,6 +31,6 @@ public record CarriedStep(
         String forcedBy,
         List<String> warnings) {
     public CarriedStep {
-        warnings = warnings == null ? List.of() : List.copyOf(warnings);
+        warnings = List.copyOf(warnings);
     }
 }

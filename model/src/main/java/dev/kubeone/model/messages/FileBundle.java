@@ -14,8 +14,8 @@ import java.util.function.UnaryOperator;
  *     clients used the digest of the archive
  * @param archive the addons directory as a base64 gzipped tar, with sorted entries and no timestamps or owners;
  *     sealed in a request
- * @param named files that the manifest references individually; absent from older histories
- * @param credentials provider credentials by consumer, each sealed for the worker; absent from older histories
+ * @param named files that the manifest references individually
+ * @param credentials provider credentials by consumer, each sealed for the worker
  */
 public record FileBundle(String sha256, String archive, NamedFiles named, Map<String, String> credentials) {
     /** The key for the credentials of the cloud controller manager and storage drivers. */
@@ -35,9 +35,7 @@ public record FileBundle(String sha256, String archive, NamedFiles named, Map<St
     public static final int MAX_BYTES = InputLimit.PACKED.most();
 
     public FileBundle {
-        named = named == null ? NamedFiles.NONE : named;
-        credentials =
-                Collections.unmodifiableMap(new TreeMap<>(credentials == null ? Collections.emptyMap() : credentials));
+        credentials = Collections.unmodifiableMap(new TreeMap<>(credentials));
     }
 
     /** Creates a bundle with only the addons directory. */

@@ -20,8 +20,7 @@ public record HostSelection(List<String> hosts, String selector) {
             Pattern.compile("!\\s*(" + KEY + ")|(" + KEY + ")\\s*(?:(==?|!=)\\s*([\\w.-]*))?");
 
     public HostSelection {
-        hosts = hosts == null ? List.of() : List.copyOf(hosts);
-        selector = selector == null ? "" : selector;
+        hosts = List.copyOf(hosts);
     }
 
     public boolean all() {

@@ -29,8 +29,8 @@ public record NamedFiles(Map<String, String> fields, Map<String, String> content
     private static final int DIGITS = 64;
 
     public NamedFiles {
-        fields = Collections.unmodifiableMap(new TreeMap<>(fields == null ? Collections.emptyMap() : fields));
-        contents = Collections.unmodifiableMap(new TreeMap<>(contents == null ? Collections.emptyMap() : contents));
+        fields = Collections.unmodifiableMap(new TreeMap<>(fields));
+        contents = Collections.unmodifiableMap(new TreeMap<>(contents));
     }
 
     /** @param texts file contents, keyed by the manifest field that references each file */

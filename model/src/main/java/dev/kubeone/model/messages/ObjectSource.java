@@ -28,10 +28,6 @@ public record ObjectSource(KubeOneCluster manifest, FileBundle files) {
     /** The input that marks steps which archive the manifest with all its files. */
     public static final String PROJECT = "PROJECT";
 
-    public ObjectSource {
-        files = files == null ? FileBundle.EMPTY : files;
-    }
-
     /**
      * Returns only what the step needs, because every input is stored in the history. Returns null if it needs nothing.
      */

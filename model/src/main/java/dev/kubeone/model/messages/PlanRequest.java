@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Requests a plan from the observed facts to the state in the manifest.
  *
  * @param options as in {@link RunRequest}
- * @param requester null for a plan outside a run, and in older histories
+ * @param requester null for a plan outside a run
  */
 public record PlanRequest(
         RunKind kind,
@@ -19,9 +19,6 @@ public record PlanRequest(
         ClusterFacts facts,
         RunOptions options,
         @Nullable Requester requester) {
-    public PlanRequest {
-        options = options == null ? RunOptions.NONE : options;
-    }
 
     /** For a plan outside a run, which ignores the cluster's record and lock. */
     public PlanRequest(

@@ -31,6 +31,5 @@ public record RunNotice(
 
     public RunNotice {
         done = List.copyOf(done);
-        fleet = fleet == null ? "" : fleet;
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.plan.ApproveEach;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.ManifestDigests;
@@ -46,14 +47,15 @@ public record RunOptions(
     private static final String UPDATES = "approvedUpdates";
     private static final String REPLACING = "replacingHosts";
     private static final String NEW_UPDATE = "an update is newer than the rollout's plans: ";
-    private static final JsonMapper JSON = JsonMapper.builder()
+    private static final JsonMapper JSON = Json.MAPPER
+            .rebuild()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
     public RunOptions {
-        approveEach = approveEach == null ? List.of() : List.copyOf(approveEach);
-        fix = Collections.unmodifiableSet(fix == null ? new TreeSet<>() : new TreeSet<>(fix));
-        var set = own == null ? new TreeMap<String, Object>() : new TreeMap<>(own);
+        approveEach = List.copyOf(approveEach);
+        fix = Collections.unmodifiableSet(new TreeSet<>(fix));
+        var set = new TreeMap<>(own);
         set.values().removeIf(Boolean.FALSE::equals);
         own = Collections.unmodifiableMap(set);
     }

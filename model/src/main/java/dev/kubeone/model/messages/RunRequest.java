@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param autoApprove whether the plan runs without approval
  * @param planOnly whether the run stops after planning
  * @param requestedBy user@machine
- * @param options options specific to the kind of run; absent from older histories
+ * @param options options specific to the kind of run
  * @param carried the state carried across continue-as-new; null for a new run
  */
 public record RunRequest(
@@ -26,9 +26,6 @@ public record RunRequest(
         RunOptions options,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CarriedRun carried)
         implements ManifestRequest {
-    public RunRequest {
-        options = options == null ? RunOptions.NONE : options;
-    }
 
     /** Creates the request for a new run. */
     public RunRequest(

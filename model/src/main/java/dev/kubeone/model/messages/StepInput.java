@@ -14,11 +14,10 @@ import org.jspecify.annotations.Nullable;
  *     has seen
  * @param target the host to operate on, or the first control plane host for cluster steps
  * @param controlPlanes control plane hosts that may have the cluster's credentials, leader first
- * @param leftOut display names of workers excluded from the run; absent from older histories
- * @param files the contents that the step's inputs reference; absent from older histories
- * @param source the inputs for rendering objects that the step identifies by digest; null for other steps and in older
- *     histories
- * @param workers the worker nodes that a workload gate may diagnose; empty for other steps and in older histories
+ * @param leftOut display names of workers excluded from the run
+ * @param files the contents that the step's inputs reference
+ * @param source the inputs for rendering objects that the step identifies by digest; null for other steps
+ * @param workers the worker nodes that a workload gate may diagnose; empty for other steps
  * @param lockEpoch that of the run's lock, or 0 if it has none
  */
 @RecordBuilder
@@ -35,9 +34,8 @@ public record StepInput(
         List<HostConfig> workers,
         long lockEpoch) {
     public StepInput {
-        workers = workers == null ? List.of() : List.copyOf(workers);
-        files = files == null ? NamedFiles.NONE : files;
-        leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
+        workers = List.copyOf(workers);
+        leftOut = List.copyOf(leftOut);
     }
 
     public StepInputBuilder toBuilder() {

@@ -9,7 +9,7 @@ import java.util.List;
  * @param changed false if the target was already up to date
  * @param message a short description of what was done
  * @param hostMs the duration of commands on the host, in milliseconds
- * @param warnings for the run's closing summary; absent from results of older versions
+ * @param warnings for the run's closing summary
  */
 public record StepResult(
         boolean changed,
@@ -17,7 +17,7 @@ public record StepResult(
         long hostMs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
     public StepResult {
-        warnings = warnings == null ? List.of() : List.copyOf(warnings);
+        warnings = List.copyOf(warnings);
     }
 
     public StepResult(boolean changed, String message, long hostMs) {

@@ -7,11 +7,10 @@ package dev.kubeone.model.messages;
  * @param version the product version
  * @param publicKeyset the JSON public keyset for which clients seal secrets; "" in histories of workers without one
  * @param tells whether notifications are configured; false in histories of workers without notifications
- * @param askedBy the principal who signed the request; "" if signatures are not checked, and in older histories
+ * @param askedBy the principal who signed the request; "" if signatures are not checked
  * @param voucher proves that the principal started the run after the start event is no longer available; "" if
- *     signatures are not checked, and in older histories
- * @param tracksSchedules whether it has the activities that update a cluster's schedule; false in rehearsals and in
- *     older histories
+ *     signatures are not checked
+ * @param tracksSchedules whether it has the activities that update a cluster's schedule; false in rehearsals
  */
 public record WorkerFacts(
         boolean simulated,
@@ -21,11 +20,6 @@ public record WorkerFacts(
         String askedBy,
         String voucher,
         boolean tracksSchedules) {
-    public WorkerFacts {
-        publicKeyset = publicKeyset == null ? "" : publicKeyset;
-        askedBy = askedBy == null ? "" : askedBy;
-        voucher = voucher == null ? "" : voucher;
-    }
 
     /** Creates the facts for a worker without notifications. */
     public static WorkerFacts silent(boolean simulated, String version, String publicKeyset) {

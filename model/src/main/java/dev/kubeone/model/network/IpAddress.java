@@ -1,7 +1,10 @@
 package dev.kubeone.model.network;
 
+import inet.ipaddr.IPAddressString;
+import inet.ipaddr.IPAddressStringParameters;
 import java.math.BigInteger;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * An IPv4 or IPv6 address.
@@ -11,34 +14,30 @@ import java.util.Optional;
  */
 public record IpAddress(int bits, BigInteger value) {
 
+    /** Only the forms that every program reads alike. Many interpret leading zeros as octal. */
+    private static final IPAddressStringParameters STRICT = new IPAddressStringParameters.Builder()
+            .allowEmpty(false)
+            .allowSingleSegment(false)
+            .allow_inet_aton(false)
+            .getIPv4AddressParametersBuilder()
+            .allowLeadingZeros(false)
+            .getParentBuilder()
+            .getIPv6AddressParametersBuilder()
+            .getEmbeddedIPv4AddressParametersBuilder()
+            .allow_inet_aton(false)
+            .allowLeadingZeros(false)
+            .getEmbeddedIPv4AddressParentBuilder()
+            .getParentBuilder()
+            .toParams();
+
+    /** Excludes the library's ranges, prefixes, zones and other bases. */
+    private static final Pattern CHARACTERS = Pattern.compile("[0-9a-fA-F:.]{2,45}");
+
     /** Parses an IP address literal. Never performs a DNS lookup. */
     public static Optional<IpAddress> parse(String text) {
-        return text.indexOf(':') >= 0 ? Ipv6Text.parse(text) : parse4(text);
-    }
-
-    private static Optional<IpAddress> parse4(String text) {
-        String[] parts = text.split("\\.", -1);
-        if (parts.length != 4) {
-            return Optional.empty();
-        }
-        long value = 0;
-        for (String part : parts) {
-            int octet = octet(part);
-            if (octet < 0) {
-                return Optional.empty();
-            }
-            value = value << 8 | octet;
-        }
-        return Optional.of(new IpAddress(32, BigInteger.valueOf(value)));
-    }
-
-    /** Rejects leading zeros, which many parsers interpret as octal. */
-    private static int octet(String part) {
-        boolean digits = !part.isEmpty() && part.length() <= 3 && part.chars().allMatch(c -> c >= '0' && c <= '9');
-        if (!digits || (part.length() > 1 && part.charAt(0) == '0')) {
-            return -1;
-        }
-        int octet = Integer.parseInt(part);
-        return octet <= 255 ? octet : -1;
+        return Optional.of(text)
+                .filter(CHARACTERS.asMatchPredicate())
+                .map(literal -> new IPAddressString(literal, STRICT).getAddress())
+                .map(address -> new IpAddress(address.getBitCount(), address.getValue()));
     }
 }

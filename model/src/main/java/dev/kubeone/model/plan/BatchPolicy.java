@@ -1,5 +1,6 @@
 package dev.kubeone.model.plan;
 
+import dev.kubeone.model.fields.Limit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -13,11 +13,6 @@ import dev.kubeone.model.failure.FailureKind;
  */
 public record Blocker(String guard, String where, String why, String next, FailureKind kind) {
 
-    public Blocker {
-        // Absent from plans in older histories.
-        kind = kind == null ? FailureKind.REFUSED_BY_GUARD : kind;
-    }
-
     /** Creates a blocker for a failed guard. */
     public static Blocker of(String guard, String where, String why, String next) {
         return new Blocker(guard, where, why, next, FailureKind.REFUSED_BY_GUARD);

@@ -22,12 +22,6 @@ public record Difference(String path, String is, String should) {
     private static final String DIGEST = "sha256:";
     private static final String DELETED_UNLESS = " is deleted unless ";
 
-    public Difference {
-        path = path == null ? "" : path;
-        is = is == null ? "" : is;
-        should = should == null ? "" : should;
-    }
-
     /** A value that differs from the desired value. */
     public static Difference of(String path, String is, String should) {
         return new Difference(path, is, should);

@@ -10,7 +10,7 @@ import java.util.List;
  * @param what the observed and desired state, in one line
  * @param next what a repair would do, or the suggested manual action
  * @param sinceMs when it was first detected, in epoch milliseconds; 0 if it is new
- * @param differences the individual differences; plans from older versions have only {@code what}
+ * @param differences the individual differences
  */
 public record Finding(
         String id, DriftKind kind, String host, String what, String next, long sinceMs, List<Difference> differences) {
@@ -24,7 +24,7 @@ public record Finding(
     public static final String PROBE = "probe";
 
     public Finding {
-        differences = differences == null ? List.of(Difference.because(what)) : List.copyOf(differences);
+        differences = List.copyOf(differences);
     }
 
     /** Creates a finding whose description lists all of its differences. */

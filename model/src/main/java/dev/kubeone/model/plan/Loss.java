@@ -25,7 +25,7 @@ public enum Loss {
     /** The option of a request; see {@code RunOptions}. */
     public record Accepted(Set<Loss> acceptLoss) {
         public Accepted {
-            acceptLoss = Collections.unmodifiableSet(acceptLoss == null ? new TreeSet<>() : new TreeSet<>(acceptLoss));
+            acceptLoss = Collections.unmodifiableSet(new TreeSet<>(acceptLoss));
         }
     }
 }

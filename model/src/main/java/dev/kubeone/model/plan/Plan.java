@@ -2,6 +2,7 @@ package dev.kubeone.model.plan;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.fields.Limit;
 import dev.kubeone.model.record.RecordPlan;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
@@ -21,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @param warnings problems that do not prevent the plan from running
  * @param findings drift that is reported but not repaired; only present in a reconcile
  * @param hash digest of the preceding fields except the findings; plans with the same hash make the same changes
- * @param rollout how workers are batched; absent from older histories
- * @param quarantined workers that are excluded from the start of the run, with the reason; absent from older histories
- * @param action what the run does, as a verb phrase; absent from older histories, and not part of the hash
+ * @param rollout how workers are batched
+ * @param quarantined workers that are excluded from the start of the run, with the reason
+ * @param action what the run does, as a verb phrase; not part of the hash
  * @param next commands to run after a successful run, each with an explanation; like {@code action}
- * @param manifests null in older histories, and unless the run brings the cluster to the state of its manifest; not part of the hash
- * @param record null in older histories and in rehearsals; not part of the hash
+ * @param manifests null unless the run brings the cluster to the state of its manifest; not part of the hash
+ * @param record null in rehearsals; not part of the hash
  */
 @RecordBuilder
 public record Plan(
@@ -47,17 +48,14 @@ public record Plan(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ManifestDigests manifests,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RecordPlan record) {
     public Plan {
-        action = action == null ? "" : action;
-        next = next == null ? List.of() : List.copyOf(next);
-        rollout = rollout == null ? BatchPolicy.NONE : rollout;
-        quarantined = quarantined == null ? Map.of() : Map.copyOf(quarantined);
+        next = List.copyOf(next);
+        quarantined = Map.copyOf(quarantined);
         hosts = List.copyOf(hosts);
         stages = List.copyOf(stages);
         kept = List.copyOf(kept);
         blockers = List.copyOf(blockers);
         warnings = List.copyOf(warnings);
-        // Absent from plans in older histories.
-        findings = findings == null ? List.of() : List.copyOf(findings);
+        findings = List.copyOf(findings);
     }
 
     /** Returns a copy with the given hash. */

@@ -17,10 +17,8 @@ import java.util.TreeMap;
  * @param inputs all parameters, sorted; contains secret references but never secret values
  * @param policy the timeout, the number of attempts, and whether the step can be skipped
  * @param mayInterrupt whether the step can interrupt a service on the host
- * @param after IDs of steps in other lanes of the stage that must finish first; empty in plans from older versions
- * @param kind absent from plans from older versions, whose gates are identified by name
- * @param subject absent from plans from older versions
- * @param differences the differences that the step resolves; plans from older versions have only a reason
+ * @param after IDs of steps in other lanes of the stage that must finish first
+ * @param differences the differences that the step resolves
  */
 @RecordBuilder
 public record PlannedStep(
@@ -45,11 +43,9 @@ public record PlannedStep(
 
     public PlannedStep {
         inputs = Collections.unmodifiableMap(new TreeMap<>(inputs));
-        after = after == null ? List.of() : List.copyOf(after);
-        kind = kind == null ? StepKind.ofOlder(name) : kind;
-        subject = subject == null ? Subject.ofHost(host) : subject;
-        differences = differences == null ? List.of() : List.copyOf(differences);
-        reason = reason == null || reason.isEmpty() ? Difference.sentences(differences) : reason;
+        after = List.copyOf(after);
+        differences = List.copyOf(differences);
+        reason = reason.isEmpty() ? Difference.sentences(differences) : reason;
     }
 
     /** Whether the reason can be derived from the differences, in which case the history can omit it. */

@@ -126,11 +126,7 @@ public enum RunKind {
      * @param removeLbServices whether Services of type LoadBalancer are deleted first
      */
     public record ResetOptions(
-            boolean removeBinaries, boolean keepMachines, boolean removeVolumes, boolean removeLbServices) {
-        public ResetOptions(boolean removeBinaries, boolean keepMachines) {
-            this(removeBinaries, keepMachines, false, false);
-        }
-    }
+            boolean removeBinaries, boolean keepMachines, boolean removeVolumes, boolean removeLbServices) {}
 
     /**
      * @param backup the name of a backup in the store, or "latest"
@@ -142,11 +138,7 @@ public enum RunKind {
      * @param from the control plane to recover from, or "" for the one with the newest data
      * @param requestedAtMs identifies the request
      */
-    public record RecoverOptions(String from, long requestedAtMs) {
-        public RecoverOptions {
-            from = from == null ? "" : from;
-        }
-    }
+    public record RecoverOptions(String from, long requestedAtMs) {}
 
     /** @param requestedAtMs identifies the request */
     public record RenewOptions(long requestedAtMs) {}
@@ -173,11 +165,7 @@ public enum RunKind {
     public record RebootOptions(boolean ifRequired, long requestedAtMs) {}
 
     /** @param adoptKubeOne whether a cluster that KubeOne created is adopted in the first stages of the plan */
-    public record ApplyOptions(Set<DriftKind> fix, boolean removeHosts, boolean adoptKubeOne) {
-        public ApplyOptions(Set<DriftKind> fix, boolean removeHosts) {
-            this(fix, removeHosts, false);
-        }
-    }
+    public record ApplyOptions(Set<DriftKind> fix, boolean removeHosts, boolean adoptKubeOne) {}
 
     /**
      * @param verb one lowercase word; also determines the workflow type

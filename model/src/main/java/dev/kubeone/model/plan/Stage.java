@@ -7,12 +7,11 @@ import java.util.List;
  *
  * @param title such as "Join nodes"
  * @param lanes run in parallel; dependent steps share a lane or declare their dependencies
- * @param part the stage's role as a stopping point; absent from older histories
+ * @param part the stage's role as a stopping point
  */
 public record Stage(String title, List<Lane> lanes, Part part) {
     public Stage {
         lanes = List.copyOf(lanes);
-        part = part == null ? Part.NONE : part;
     }
 
     /** Creates a stage that is not a stopping point. */

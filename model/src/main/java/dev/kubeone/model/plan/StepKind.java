@@ -7,11 +7,8 @@ public enum StepKind {
     /** Makes no changes and blocks later steps until a condition is true. */
     GATE;
 
-    /** The name prefix that identifies gates in histories of older versions. */
-    private static final String OLDER_GATES = "Check";
-
-    /** Derives the kind of a step from an older history, where it is not recorded. */
-    public static StepKind ofOlder(String name) {
-        return name.startsWith(OLDER_GATES) ? GATE : WORK;
+    /** Returns the kind that a step has if its history does not record one. */
+    public static StepKind usualFor(String name) {
+        return name.startsWith("Check") ? GATE : WORK;
     }
 }

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  *     host
  * @param skippable whether an operator can skip the step
  * @param interruptible whether cancellation interrupts the step instead of waiting for it. Applies to steps that wait
- *     on an external condition and roll back their changes. Omitted, and therefore false, in older histories
+ *     on an external condition and roll back their changes
  */
 public record StepPolicy(
         int timeoutSeconds,

@@ -11,7 +11,7 @@ public record Subject(Kind kind, String name) {
     public enum Kind {
         CONTROL_PLANE,
         WORKER,
-        /** A host with an unknown role, in plans from older versions. */
+        /** A host that is not in the manifest, or whose role was not recorded. */
         HOST,
         /** A cluster component other than Kubernetes itself. */
         COMPONENT,
@@ -37,7 +37,7 @@ public record Subject(Kind kind, String name) {
         return new Subject(Kind.COMPONENT, name);
     }
 
-    /** Derives the subject from the host field of a plan from an older version. */
+    /** The subject of a host whose role is unknown, or of the cluster. */
     public static Subject ofHost(String host) {
         return PlannedStep.CLUSTER.equals(host) ? WHOLE_CLUSTER : new Subject(Kind.HOST, host);
     }

@@ -9,7 +9,6 @@ import dev.kubeone.model.run.StepState;
  * @param startedAtMs when it first started, in epoch milliseconds, or 0
  * @param endedAtMs when it finished, or 0
  * @param message a short description of the result
- * @param kind absent from rehearsals by older workers, whose gates are identified by the name in the ID
  */
 public record RehearsedStep(
         String id,
@@ -19,8 +18,4 @@ public record RehearsedStep(
         long startedAtMs,
         long endedAtMs,
         String message,
-        StepKind kind) {
-    public RehearsedStep {
-        kind = kind == null ? StepKind.ofOlder(id.substring(id.indexOf('/') + 1)) : kind;
-    }
-}
+        StepKind kind) {}

@@ -49,10 +49,7 @@ public record RunStatus(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String action,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> next) {
     public RunStatus {
-        // Absent from runs of older versions.
-        awaitedPart = awaitedPart == null ? "" : awaitedPart;
-        action = action == null ? "" : action;
-        next = next == null ? List.of() : List.copyOf(next);
+        next = List.copyOf(next);
         planChange = List.copyOf(planChange);
         steps = List.copyOf(steps);
         decisions = List.copyOf(decisions);

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param hostMs the duration of commands on the host in the successful attempt, in milliseconds
  * @param message a short result, the reason that the step is parked, or what it is waiting for
  * @param failure the last failure of a parked step, or null
- * @param kind absent from runs of older versions, whose gates are identified by name
- * @param subject absent from runs of older versions
  * @param warnings warnings from a successful step, for the closing summary
  */
 @RecordBuilder
@@ -41,9 +39,7 @@ public record StepStatus(
     public static final String QUARANTINED = "quarantined: ";
 
     public StepStatus {
-        kind = kind == null ? StepKind.ofOlder(name) : kind;
-        subject = subject == null ? Subject.ofHost(host) : subject;
-        warnings = warnings == null ? List.of() : List.copyOf(warnings);
+        warnings = List.copyOf(warnings);
     }
 
     /** Returns a copy with a different message. */

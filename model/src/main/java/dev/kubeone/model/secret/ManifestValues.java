@@ -1,12 +1,10 @@
 package dev.kubeone.model.secret;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.secret.FreeValue.Place;
 import java.util.ArrayList;
@@ -17,9 +15,6 @@ import java.util.regex.Pattern;
 
 /** Finds and replaces the strings of a manifest that may be secret references. */
 public final class ManifestValues {
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-            .build();
 
     /** No path matches more than one pattern. */
     private static final Map<Place, Pattern> FIELDS = Map.of(
@@ -52,7 +47,7 @@ public final class ManifestValues {
     /** Returns the strings in the order of the manifest's fields. */
     public static List<Found> of(KubeOneCluster manifest) {
         var all = new ArrayList<Found>();
-        inFields(JSON.valueToTree(manifest), "", "", found -> {
+        inFields(Json.MAPPER.valueToTree(manifest), "", "", found -> {
             all.add(found);
             return found.written();
         });
@@ -61,13 +56,10 @@ public final class ManifestValues {
 
     /** Returns a copy in which each string is replaced by the result of {@code change}. */
     public static KubeOneCluster replaced(KubeOneCluster manifest, Function<Found, String> change) {
-        JsonNode tree = JSON.valueToTree(manifest);
+        JsonNode tree = Json.MAPPER.valueToTree(manifest);
         var changed = inFields(tree.deepCopy(), "", "", change);
-        try {
-            return changed.equals(tree) ? manifest : JSON.treeToValue(changed, KubeOneCluster.class);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not convert the manifest from JSON", e);
-        }
+
+        return changed.equals(tree) ? manifest : Json.MAPPER.convertValue(changed, KubeOneCluster.class);
     }
 
     /** Replaces the strings of a free-form tree in place, and returns the tree. */

@@ -76,6 +76,8 @@ class LatestBackupTest {
 
     private static Backup archive(int time, String id, String uid, long revision) {
         return BackupBuilder.builder()
+                .controlPlanes(List.of())
+                .recipients(List.of())
                 .cluster("prod")
                 .name(String.valueOf(time))
                 .kind(Backup.Kind.FULL)

@@ -97,6 +97,9 @@ class ScheduledBackupTest {
 
     private static Backup at(int second) {
         return BackupBuilder.builder()
+                .clusterUid("")
+                .clusterId("")
+                .controlPlanes(List.of())
                 .name(Integer.toString(second))
                 .kind(Backup.Kind.FULL)
                 .scheduled(true)

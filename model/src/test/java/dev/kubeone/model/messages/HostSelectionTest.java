@@ -2,8 +2,10 @@ package dev.kubeone.model.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.fields.Defaults;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.HostConfigBuilder;
+import dev.kubeone.model.manifest.KubeletConfig;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,6 +15,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HostSelectionTest {
     private static final HostConfig HOST = HostConfigBuilder.builder()
+            .ipv6Addresses(List.of())
+            .taints(List.of())
+            .labels(Map.of())
+            .annotations(Map.of())
+            .kubelet(Defaults.of(KubeletConfig.class))
+            .sudoPassword("")
             .hostname("w-1")
             .publicAddress("192.0.2.4")
             .privateAddress("10.0.0.4")

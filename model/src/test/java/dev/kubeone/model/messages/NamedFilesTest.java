@@ -41,8 +41,7 @@ class NamedFilesTest {
     }
 
     @Test
-    void aBundleOfAnOlderHistoryHasNone() {
-        assertThat(new FileBundle("", "", null, null).named()).isSameAs(NamedFiles.NONE);
+    void theyCountTowardsTheSizeOfABundle() {
         assertThat(FileBundle.ofAddons("", "AAAA").with(FILES).size()).isGreaterThan(3);
     }
 }

@@ -3,7 +3,10 @@ package dev.kubeone.model.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.PlannedStepBuilder;
+import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.model.plan.Subject;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +17,10 @@ class ObjectSourceTest {
 
     private static ObjectSource source(Map<String, String> inputs) {
         var step = PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor("A"))
+                .subject(Subject.ofHost("cluster"))
+                .differences(List.of())
                 .id("cluster/A")
                 .name("A")
                 .host("cluster")

@@ -3,6 +3,7 @@ package dev.kubeone.model.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.kubeone.model.fields.Limit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -67,6 +68,10 @@ class BatchPolicyTest {
 
     private static PlannedStep step(String host, String id) {
         return PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor("Step"))
+                .subject(Subject.ofHost(host))
+                .differences(List.of())
                 .id(id)
                 .name("Step")
                 .host(host)

@@ -49,6 +49,9 @@ final class CriticalPathTest {
 
     private static PlannedStep step(String id, String... after) {
         return PlannedStepBuilder.builder()
+                .kind(StepKind.usualFor("Step"))
+                .subject(Subject.ofHost("host"))
+                .differences(List.of())
                 .id(id)
                 .name("Step")
                 .host("host")

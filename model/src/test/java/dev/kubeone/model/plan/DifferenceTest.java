@@ -3,7 +3,6 @@ package dev.kubeone.model.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DifferenceTest {
@@ -21,25 +20,5 @@ class DifferenceTest {
     void listsDifferences() {
         assertThat(Difference.sentences(List.of(Difference.missing("a"), Difference.unwanted("b"))))
                 .isEqualTo("a is missing; b should not be there");
-    }
-
-    @Test
-    void stepsOfOlderPlansHaveAKindAndASubjectToo() {
-        assertThat(older("CheckControlPlane", "cp-1").gate()).isTrue();
-        assertThat(older("KubeadmInit", "cp-1").kind()).isEqualTo(StepKind.WORK);
-        assertThat(older("KubeadmInit", "cp-1").subject()).isEqualTo(new Subject(Subject.Kind.HOST, "cp-1"));
-        assertThat(older("ApplyAddons", "cluster").subject()).isEqualTo(Subject.WHOLE_CLUSTER);
-    }
-
-    private static PlannedStep older(String name, String host) {
-        return PlannedStepBuilder.builder()
-                .id(host + "/" + name)
-                .name(name)
-                .host(host)
-                .title("")
-                .reason("")
-                .inputs(Map.of())
-                .policy(StepPolicy.DEFAULT)
-                .build();
     }
 }

@@ -2,6 +2,8 @@ package dev.kubeone.model.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.model.plan.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -48,6 +50,9 @@ class HookStepsTest {
 
     private static StepStatus step(String host, String id, StepState state, String message) {
         return StepStatusBuilder.builder()
+                .kind(StepKind.usualFor(id.replaceFirst("/.*", "")))
+                .subject(Subject.ofHost(host))
+                .warnings(List.of())
                 .id(host + "/" + id)
                 .name(id.replaceFirst("/.*", ""))
                 .host(host)

@@ -3,6 +3,8 @@ package dev.kubeone.model.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.model.plan.Subject;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +44,9 @@ class LeftBehindTest {
     private static StepStatus step(String text) {
         var parts = text.split("[/+!]", -1);
         return StepStatusBuilder.builder()
+                .kind(StepKind.usualFor(parts[1]))
+                .subject(Subject.ofHost(parts[0]))
+                .warnings(List.of())
                 .host(parts[0])
                 .name(parts[1])
                 .state(text.endsWith("+") ? StepState.DONE : StepState.CANCELLED)

@@ -3,6 +3,8 @@ package dev.kubeone.model.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.model.plan.Subject;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,8 @@ final class RunStatusTest {
 
     private static RunStatus status(StepState... states) {
         return RunStatusBuilder.builder()
+                .action("")
+                .next(List.of())
                 .cluster("demo")
                 .kind(RunKind.UPGRADE)
                 .kubernetesVersion("1.34.4")
@@ -55,6 +59,9 @@ final class RunStatusTest {
 
     private static StepStatus step(StepState state) {
         return StepStatusBuilder.builder()
+                .kind(StepKind.usualFor("DrainNode"))
+                .subject(Subject.ofHost("w-1"))
+                .warnings(List.of())
                 .id("w-1/DrainNode")
                 .name("DrainNode")
                 .host("w-1")

@@ -3,6 +3,7 @@ package dev.kubeone.model.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.Subject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,8 @@ class StepTimesTest {
 
     @Test
     void runsOfOlderVersionsAreComparedByTheNameAlone() {
-        var times = StepTimes.of(List.of(run(step(null, 90), step(null, 10), step(null, 20))));
+        var times = StepTimes.of(List.of(run(
+                step(Subject.ofHost("w-1"), 90), step(Subject.ofHost("w-1"), 10), step(Subject.ofHost("w-1"), 20))));
 
         assertThat(times.of(UPGRADE, Subject.worker("w-1"))).hasValue(20);
         assertThat(times.medians()).containsOnlyKeys(UPGRADE);
@@ -40,6 +42,8 @@ class StepTimesTest {
     private static StepStatus step(Subject subject, long took) {
         var host = subject == null ? "h" : subject.name();
         return StepStatusBuilder.builder()
+                .kind(StepKind.usualFor(UPGRADE))
+                .warnings(List.of())
                 .id(host + "/" + UPGRADE)
                 .name(UPGRADE)
                 .host(host)
@@ -55,6 +59,9 @@ class StepTimesTest {
 
     private static RunStatus run(StepStatus... steps) {
         return RunStatusBuilder.builder()
+                .awaitedPart("")
+                .action("")
+                .next(List.of())
                 .cluster("demo")
                 .kind(RunKind.UPGRADE)
                 .kubernetesVersion("1.34.4")

@@ -7,6 +7,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.addons.objects.ObjectSet;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.function.Predicate;
  * Applies the user's addons, which may include the pod network. Addons that depend on Helm releases use a separate
  * step.
  */
+@Does("apply the addons directory")
 public final class ApplyAddons implements ClusterStep<AppliedObjects.Inputs> {
     /** The keys of the two addon groups in the applied record. */
     private static final String NAME = AddonScope.DIRECTORY.get(0);
@@ -40,7 +42,7 @@ public final class ApplyAddons implements ClusterStep<AppliedObjects.Inputs> {
 
     @Override
     public String title() {
-        return afterReleases ? "apply addons that depend on Helm releases" : "apply the addons directory";
+        return afterReleases ? "apply addons that depend on Helm releases" : does().value();
     }
 
     @Override

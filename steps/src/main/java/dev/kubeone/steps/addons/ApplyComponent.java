@@ -6,6 +6,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.addons.objects.ObjectSet;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.function.Predicate;
 /**
  * Applies a catalog component. Each component has an instance, and any instance can run the planned step of another.
  */
+@Does("apply a component")
 public final class ApplyComponent implements ClusterStep<AppliedObjects.Inputs> {
     private final Component component;
 

@@ -7,12 +7,12 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.addons.objects.ObjectSet;
 import dev.kubeone.steps.kubernetes.pods.Readiness;
 import dev.kubeone.steps.kubernetes.pods.Workloads;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepContext;
@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Built-in components must become ready. The user's addons that are not ready are reported as warnings. */
+@Does(value = "wait for components to be ready", gate = true)
 public final class CheckReadiness implements ClusterStep<CheckReadiness.Inputs> {
     private static final Set<String> WORKLOADS = Set.of("Deployment", "DaemonSet", "StatefulSet");
 
@@ -60,16 +61,6 @@ public final class CheckReadiness implements ClusterStep<CheckReadiness.Inputs> 
         Readiness in(Workloads workloads) {
             return workloads.readiness(namespace, workload);
         }
-    }
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
-
-    @Override
-    public String title() {
-        return "wait for components to be ready";
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubernetes.Pruned;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * Prunes components and addons that were removed from the manifest, kept objects that {@code addons.deleteData} names, and
  * objects whose pruning {@link ApplyAddons} deferred.
  */
+@Does("remove components that are no longer in the manifest")
 public final class RemoveComponents implements ClusterStep<RemoveComponents.Inputs> {
 
     /**
@@ -30,11 +32,6 @@ public final class RemoveComponents implements ClusterStep<RemoveComponents.Inpu
      */
     public record Inputs(
             List<String> components, Optional<List<String>> leftovers, Optional<List<String>> deleteData) {}
-
-    @Override
-    public String title() {
-        return "remove components that are no longer in the manifest";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

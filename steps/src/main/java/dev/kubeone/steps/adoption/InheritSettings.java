@@ -2,18 +2,16 @@ package dev.kubeone.steps.adoption;
 
 import static dev.kubeone.steps.adoption.AdoptionCheck.ADOPTION;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.settings.Setting;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,17 +19,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Records what KubeOne or kubeadm left on a node, so that later runs can keep, replace or report it. */
-public final class InheritSettings implements HostStep<InheritSettings.Inputs>, ScriptStep {
+@Does("record the existing configuration")
+@Uses("kubelet/record.sh")
+public final class InheritSettings implements HostScript<InheritSettings.Inputs> {
     /**
      * @param inherited the content of /var/lib/kubeone/inherited
      * @param runningEncryption the path of the API server's encryption configuration inside its container
      */
     public record Inputs(String kubernetesVersion, String inherited, Optional<String> runningEncryption) {}
-
-    @Override
-    public String title() {
-        return "record the existing configuration";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -67,15 +62,5 @@ public final class InheritSettings implements HostStep<InheritSettings.Inputs>, 
     private static String version(HostView host) {
         var kubelet = host.facts().software().kubelet();
         return !host.controlPlane() || host.facts().components().allAt(kubelet) ? kubelet : "";
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("kubelet/record.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

@@ -54,7 +54,7 @@ public final class BackupTaker {
     }
 
     private Backup keep(Order order, BackupSource source, MemberSnapshots.OnHost snapshot) {
-        var state = ControlPlaneFiles.read(snapshot.session());
+        var state = BackedUpFiles.read(snapshot.session());
         var record = new HostRecords(new MarkFiles(sessions, order.cluster())).read(snapshot.responding());
         var file = snapshot.file();
         var backup = BackupBuilder.builder()

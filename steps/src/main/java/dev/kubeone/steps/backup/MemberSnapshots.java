@@ -3,7 +3,6 @@ package dev.kubeone.steps.backup;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.HostSession;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
@@ -101,8 +100,7 @@ public final class MemberSnapshots {
                     .toList();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(
-                    new Failure(FailureKind.RUNTIME, WHAT, "", "the worker is stopping", "retry"), e);
+            throw new OperatorException(FailureKind.RUNTIME, WHAT, "", "the worker is stopping", "retry", e);
         }
     }
 

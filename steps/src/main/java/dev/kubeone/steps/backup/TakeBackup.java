@@ -9,6 +9,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Takes a backup. It requires an etcd member that responds, but neither quorum nor the API. */
+@Does("back up the cluster")
 public final class TakeBackup implements ClusterStep<TakeBackup.Inputs> {
 
     /** How many automatic backups of a cluster are kept. */
@@ -33,11 +35,6 @@ public final class TakeBackup implements ClusterStep<TakeBackup.Inputs> {
             Optional<List<String>> recipients,
             Optional<Boolean> project,
             Optional<String> manifest) {}
-
-    @Override
-    public String title() {
-        return "back up the cluster";
-    }
 
     /** Needed before any node changes its version. */
     @Override

@@ -1,21 +1,21 @@
 package dev.kubeone.steps.balancer;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Installs, updates or removes the built-in endpoint on a host. A change of the control planes keeps open connections. */
-public final class ConfigureBalancer implements HostStep<ConfigureBalancer.Inputs>, ScriptStep {
+@Does("configure keepalived and haproxy")
+@Uses("balancer/built-in.sh")
+public final class ConfigureBalancer implements HostScript<ConfigureBalancer.Inputs> {
 
     /** All but the family are "" to remove the endpoint. */
     public record Inputs(
@@ -25,12 +25,8 @@ public final class ConfigureBalancer implements HostStep<ConfigureBalancer.Input
             String haproxyConfig,
             String keepalivedConfig,
             String haproxyService,
-            String keepalivedService) {}
-
-    @Override
-    public String title() {
-        return "configure keepalived and haproxy";
-    }
+            String keepalivedService)
+            implements OfFamily {}
 
     @Override
     public boolean wanted(ClusterView view, HostView host) {
@@ -87,15 +83,5 @@ public final class ConfigureBalancer implements HostStep<ConfigureBalancer.Input
                         files.haproxyUnit(),
                         files.keepalivedUnit())
                 : new Inputs(host.family().name(), "", "", "", "", "", "");
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass(), variant).with("balancer/built-in.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(inputs.family()), inputs);
     }
 }

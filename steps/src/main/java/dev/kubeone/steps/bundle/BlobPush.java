@@ -3,7 +3,6 @@ package dev.kubeone.steps.bundle;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.manifests.bundle.Blob;
 import dev.kubeone.manifests.bundle.BundleFile;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -91,12 +90,11 @@ final class BlobPush {
         } catch (IOException e) {
             // The session replaces this failure if the connection caused it.
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.RUNTIME,
-                            "read the bundle",
-                            "",
-                            FileFault.why(e),
-                            "check the bundle's file on the worker, then retry"),
+                    FailureKind.RUNTIME,
+                    "read the bundle",
+                    "",
+                    FileFault.why(e),
+                    "check the bundle's file on the worker, then retry",
                     e);
         }
     }

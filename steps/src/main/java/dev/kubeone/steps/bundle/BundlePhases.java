@@ -5,7 +5,6 @@ import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import java.util.List;
 import java.util.Set;
 
 /** The phases for existing nodes. A host that joins gets its part of the bundle while it is prepared. */
@@ -23,7 +22,7 @@ public final class BundlePhases {
     public static Phase pushBundle() {
         var packages = new PushPackages();
         var images = new PushImages();
-        return Phase.of("push the bundle", List.of(), (view, outline) -> {
+        return Phase.of((view, outline) -> {
                     var stage = outline.stage("Push the bundle");
                     var staying = view.hosts();
                     var needsImages = STARTING_CONTAINERS.stream().anyMatch(view::fixes);
@@ -35,20 +34,17 @@ public final class BundlePhases {
                                 .add(images.needed(view, host).filter(any -> getsImages));
                     }
                 })
-                .sharing(List.of(packages, images))
+                .sharingSteps()
                 .onNodes();
     }
 
     /** Pushes only the images, for a run that otherwise leaves the hosts' software alone. */
     public static Phase pushImages() {
         var images = new PushImages();
-        return Phase.of(
-                        "push the images",
-                        List.of(images),
-                        (view, outline) -> outline.stage("Push images from the bundle")
-                                .eachHost(
-                                        view.servingHosts(),
-                                        host -> images.needed(view, host).filter(any -> runsContainerd(view, host))))
+        return Phase.of((view, outline) -> outline.stage("Push images from the bundle")
+                        .eachHost(
+                                view.servingHosts(),
+                                host -> images.needed(view, host).filter(any -> runsContainerd(view, host))))
                 .onNodes();
     }
 
@@ -65,7 +61,7 @@ public final class BundlePhases {
     /** Comes last, because a rollback needs the previous release. So does every node while another one is not upgraded. */
     public static Phase pruneBundle() {
         var prune = new PruneBundle();
-        return Phase.of("prune the bundle", List.of(prune), (view, outline) -> {
+        return Phase.of((view, outline) -> {
                     if (outline.reportsAny(STARTING_CONTAINERS)) {
                         return;
                     }

@@ -1,10 +1,10 @@
 package dev.kubeone.steps.bundle;
 
+import dev.kubeone.catalog.os.BundleSystem;
 import dev.kubeone.manifests.bundle.BundleContents;
 import dev.kubeone.manifests.bundle.BundleContents.Image;
 import dev.kubeone.manifests.bundle.BundleContents.Item;
 import dev.kubeone.manifests.bundle.BundleContents.Kind;
-import dev.kubeone.manifests.bundle.BundleSystem;
 import dev.kubeone.steps.os.HostPrograms;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
@@ -27,7 +27,10 @@ record HostShare(ClusterView view, HostView host, BundleContents contents) {
 
     /** Returns the name of the host's system, or "" if bundles have no packages for it. */
     String system() {
-        return BundleSystem.of(host.facts().os()).map(BundleSystem::name).orElse("");
+        var os = host.facts().os();
+        return BundleSystem.of(os.id(), os.codename(), os.versionId())
+                .map(BundleSystem::name)
+                .orElse("");
     }
 
     String architecture() {

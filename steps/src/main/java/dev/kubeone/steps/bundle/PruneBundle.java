@@ -1,29 +1,23 @@
 package dev.kubeone.steps.bundle;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
-import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
 /** Removes the packages and images that a bundle has brought to a host, and that neither the manifest nor a rollback needs any more. */
-public final class PruneBundle implements Step<PruneBundle.Inputs>, ScriptStep {
+@Does("remove unneeded packages and images of bundles")
+public final class PruneBundle implements ScriptStep<PruneBundle.Inputs> {
 
     /** @param leavesBundle whether the manifest no longer has a bundle */
     public record Inputs(List<String> packages, List<String> images, boolean leavesBundle) {}
-
-    @Override
-    public String title() {
-        return "remove unneeded packages and images of bundles";
-    }
 
     /** @param observed the view before the run, which determines the releases that the run pushes */
     Optional<PlannedStep> planned(ClusterView observed, HostView host) {
@@ -56,10 +50,5 @@ public final class PruneBundle implements Step<PruneBundle.Inputs>, ScriptStep {
     @Override
     public Script script(String variant) {
         return Script.of(getClass()).with("bundle/stock.sh").knowing("bundle");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

@@ -10,27 +10,24 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Imports the images that a host lacks into containerd, and pins them so that the kubelet does not collect them. */
-public final class PushImages implements HostStep<PushImages.Inputs>, ScriptStep {
+@Does("push images from the bundle")
+@Uses("bundle/stock.sh")
+public final class PushImages implements HostScript<PushImages.Inputs> {
 
     /** @param index the OCI index of the images */
     public record Inputs(
             String bundleFile, String bundleDigest, String architecture, List<String> images, String index) {}
-
-    @Override
-    public String title() {
-        return "push images from the bundle";
-    }
 
     @Override
     public boolean wanted(ClusterView view, HostView host) {
@@ -80,11 +77,6 @@ public final class PushImages implements HostStep<PushImages.Inputs>, ScriptStep
 
     static List<Blob> blobs(Stream<BundleContents.Image> images, String architecture) {
         return images.flatMap(image -> image.on(architecture).stream()).toList();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("bundle/stock.sh");
     }
 
     @Override

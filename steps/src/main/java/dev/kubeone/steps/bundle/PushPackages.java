@@ -10,9 +10,9 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Objects;
@@ -21,15 +21,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gives a host the packages that it lacks as a local repository, from which the other steps install as from any other. */
-public final class PushPackages implements HostStep<PushPackages.Inputs>, ScriptStep {
+@Does("push packages from the bundle")
+public final class PushPackages implements HostScript<PushPackages.Inputs> {
 
     /** @param packages see {@link HostStock#packages} */
     public record Inputs(String bundleFile, String bundleDigest, List<String> packages) {}
-
-    @Override
-    public String title() {
-        return "push packages from the bundle";
-    }
 
     @Override
     public boolean wanted(ClusterView view, HostView host) {

@@ -5,13 +5,13 @@ import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.join.CloudTaint;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Waits until the cloud controller manager has initialized all nodes. An uninitialized node runs almost no pods. */
+@Does(value = "check that the cloud provider has initialized the nodes", gate = true)
 public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
@@ -30,16 +31,6 @@ public final class CheckCloudNodes implements ClusterStep<CheckCloudNodes.Inputs
      * @param controllers namespace, kind and name of each controller; empty if the controller is user-managed
      */
     public record Inputs(List<String> hosts, List<String> nodes, List<String> controllers) {}
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
-
-    @Override
-    public String title() {
-        return "check that the cloud provider has initialized the nodes";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

@@ -8,6 +8,7 @@ import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.secrets.CloudCredentials;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
@@ -15,17 +16,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Stores the cloud provider's credentials and configuration for a user-managed cloud controller manager. */
+@Does("store cloud provider credentials in the cluster")
 public final class PublishCredentials implements ClusterStep<PublishCredentials.Inputs> {
     /** Recorded instead of a digest. Secret contents are compared but never recorded. */
     private static final String THERE = "there";
 
     /** Contains only secret references. */
     public record Inputs(Optional<String> credentials, Optional<String> cloudConfig) {}
-
-    @Override
-    public String title() {
-        return "store cloud provider credentials in the cluster";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

@@ -3,12 +3,12 @@ package dev.kubeone.steps.controlplane;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.etcd.EtcdHealth;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Checks that nodes and static pods are ready, etcd is healthy, and CoreDNS is available. */
+@Does(value = "check nodes, control planes, etcd and DNS", gate = true)
 public final class CheckComponents implements ClusterStep<CheckComponents.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
@@ -27,16 +28,6 @@ public final class CheckComponents implements ClusterStep<CheckComponents.Inputs
      * @param controlPlanes names of the control plane nodes
      */
     public record Inputs(List<String> hosts, List<String> nodes, List<String> controlPlanes) {}
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
-
-    @Override
-    public String title() {
-        return "check nodes, control planes, etcd and DNS";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

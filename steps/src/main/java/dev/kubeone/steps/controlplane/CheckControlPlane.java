@@ -4,11 +4,11 @@ import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.etcd.EtcdHealth;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 /**
  * The gate between two control planes. Checks from the other members that the upgraded control plane is healthy again.
  */
+@Does(value = "check the control plane", gate = true, needsNode = true)
 public final class CheckControlPlane implements HostStep<CheckControlPlane.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final List<String> LED = List.of("kube-controller-manager", "kube-scheduler");
@@ -34,21 +35,6 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
      * @param waiting comma-separated control planes in the manifest that have not joined yet and are not queried
      */
     public record Inputs(String node, Optional<Integer> members, Optional<String> waiting) {}
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
-
-    @Override
-    public boolean needsNode() {
-        return true;
-    }
-
-    @Override
-    public String title() {
-        return "check the control plane";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

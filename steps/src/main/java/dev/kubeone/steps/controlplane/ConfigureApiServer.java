@@ -14,11 +14,11 @@ import dev.kubeone.steps.kubeadm.ProgramFlags;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * Updates the flags of a running API server, and the files that they reference, to match the manifest. It also does the
  * host's {@link ConfigureComponents}, because etcd's restart would otherwise stop the API server a second time.
  */
-public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inputs>, ScriptStep {
+@Does("configure the API server")
+public final class ConfigureApiServer implements HostScript<ConfigureApiServer.Inputs> {
     private static final String MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 
     /** @param components the other components to update, separated by spaces */
@@ -42,11 +43,6 @@ public final class ConfigureApiServer implements HostStep<ConfigureApiServer.Inp
             Encryption.Inputs encryption,
             PodPatches.Inputs patches,
             Optional<String> components) {}
-
-    @Override
-    public String title() {
-        return "configure the API server";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

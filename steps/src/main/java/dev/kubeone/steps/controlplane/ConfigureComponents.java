@@ -1,6 +1,5 @@
 package dev.kubeone.steps.controlplane;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.etcd.storage.EtcdVersion;
@@ -13,11 +12,10 @@ import dev.kubeone.steps.kubeadm.ProgramFlags;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +25,8 @@ import java.util.stream.Stream;
 /**
  * Updates the flags of etcd, the controller manager and the scheduler on a running control plane to match the manifest.
  */
-public final class ConfigureComponents implements HostStep<ConfigureComponents.Inputs>, ScriptStep {
+@Does("configure control plane components")
+public final class ConfigureComponents implements HostScript<ConfigureComponents.Inputs> {
     /**
      * @param components the components to update, separated by spaces
      */
@@ -37,11 +36,6 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
             Optional<String> kubernetesVersion,
             ProgramFlags.Inputs flags,
             PodPatches.Inputs patches) {}
-
-    @Override
-    public String title() {
-        return "configure control plane components";
-    }
 
     /**
      * Not needed during a pending or unfinished upgrade, which updates the flags anyway, or if {@link ConfigureApiServer} is.
@@ -129,10 +123,5 @@ public final class ConfigureComponents implements HostStep<ConfigureComponents.I
                         "kubeadm/patches.sh",
                         "kubelet/respawn.sh",
                         "controlplane/components.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

@@ -1,31 +1,25 @@
 package dev.kubeone.steps.controlplane;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.etcd.storage.MemberScripts;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /**
  * Keeps an etcd member from founding an empty cluster if its data is missing. Manifests from kubeadm, KubeOne and older
  * releases allow that.
  */
-public final class ProtectEtcd implements HostStep<ProtectEtcd.Inputs>, ScriptStep {
+@Does("prevent etcd from starting without its data")
+public final class ProtectEtcd implements HostScript<ProtectEtcd.Inputs> {
 
     public record Inputs() {}
-
-    @Override
-    public String title() {
-        return "prevent etcd from starting without its data";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -49,10 +43,5 @@ public final class ProtectEtcd implements HostStep<ProtectEtcd.Inputs>, ScriptSt
     @Override
     public Script script(String variant) {
         return MemberScripts.replacing(Script.of(getClass())).with("kubeadm/render.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

@@ -1,15 +1,13 @@
 package dev.kubeone.steps.dns;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -17,7 +15,9 @@ import java.util.stream.Collectors;
  * Uses kubeadm to redeploy CoreDNS and its Service, kube-proxy, and the configuration that joins and upgrades read, if
  * they were deleted.
  */
-public final class RestoreAddons implements HostStep<RestoreAddons.Inputs>, ScriptStep {
+@Does("restore objects managed by kubeadm")
+@Uses("kubeadm/patches.sh")
+public final class RestoreAddons implements HostScript<RestoreAddons.Inputs> {
     /** The name under which its differences are reported. The path of each difference is the object name. */
     public static final String NAME = "kubeadm-addons";
 
@@ -25,11 +25,6 @@ public final class RestoreAddons implements HostStep<RestoreAddons.Inputs>, Scri
      * @param addons names of the objects, separated by spaces
      */
     public record Inputs(String kubeadmConfig, String addons) {}
-
-    @Override
-    public String title() {
-        return "restore objects managed by kubeadm";
-    }
 
     /** Runs on the first control plane. */
     @Override
@@ -58,15 +53,5 @@ public final class RestoreAddons implements HostStep<RestoreAddons.Inputs>, Scri
                         .timeoutSeconds(180)
                         .skippable()
                         .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("kubeadm/patches.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

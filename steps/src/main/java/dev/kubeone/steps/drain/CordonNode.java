@@ -4,20 +4,17 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Cordons a node that will be removed, so that the pods of the nodes before it do not move there. Its own pods keep running. */
+@Does("cordon the node")
 public final class CordonNode implements HostStep<CordonNode.Inputs> {
 
     public record Inputs(String node) {}
-
-    @Override
-    public String title() {
-        return "cordon the node";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

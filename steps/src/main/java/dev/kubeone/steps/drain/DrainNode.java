@@ -5,6 +5,7 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * <p>When the policy's timeouts expire, the step fails with kind WAITING_FOR_DECISION, which parks the run, or with
  * DONE_IN_PART if the policy skips the node.
  */
+@Does("drain the node")
 public final class DrainNode implements HostStep<DrainNode.Inputs> {
     /** Time for pods to terminate, in addition to the escalation timeouts. */
     private static final int TIME_TO_END = 900;
@@ -67,11 +69,6 @@ public final class DrainNode implements HostStep<DrainNode.Inputs> {
             String forcedBy,
             DrainPolicy.Pods emptyDir,
             DrainPolicy.Pods unmanaged) {}
-
-    @Override
-    public String title() {
-        return "drain the node";
-    }
 
     /** Needed if the kubelet will be replaced and the cluster has another node. */
     @Override

@@ -4,7 +4,6 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.HostStep;
-import dev.kubeone.steps.step.Step;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,8 +11,6 @@ import java.util.Optional;
 public final class Drained {
     private static final DrainNode DRAIN = new DrainNode();
     private static final UncordonNode UNCORDON = new UncordonNode();
-
-    public static final List<Step<?>> STEPS = List.of(DRAIN, UNCORDON);
 
     private Drained() {}
 

@@ -8,6 +8,7 @@ import dev.kubeone.steps.kubernetes.Cordon;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Uncordons a node if kubeone cordoned it, once it is Ready and its host has no new fault. */
+@Does(value = "uncordon the node", needsNode = true)
 public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
@@ -29,16 +31,6 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
      * @param waitSeconds replaces the limits of the waits; a cancellation sets it
      */
     public record Inputs(String node, Optional<List<String>> knownFaults, Optional<Integer> waitSeconds) {}
-
-    @Override
-    public boolean needsNode() {
-        return true;
-    }
-
-    @Override
-    public String title() {
-        return "uncordon the node";
-    }
 
     /** Needed after a drain, or if an earlier run left the node cordoned. */
     @Override

@@ -1,31 +1,26 @@
 package dev.kubeone.steps.encryption;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /**
  * The first phase of disabling encryption. Each API server in turn starts to write Secrets unencrypted while it still
  * reads both forms, and the last one rewrites all Secrets. The key is removed only after that.
  */
-public final class DecryptSecrets implements HostStep<DecryptSecrets.Inputs>, ScriptStep {
+@Does("decrypt secrets in etcd")
+@Uses({"encryption/encryption.sh", "controlplane/api-server.sh", "kubelet/respawn.sh"})
+public final class DecryptSecrets implements HostScript<DecryptSecrets.Inputs> {
     /**
      * @param last whether this is the last control plane to switch
      */
     public record Inputs(boolean last) {}
-
-    @Override
-    public String title() {
-        return "decrypt secrets in etcd";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -48,16 +43,5 @@ public final class DecryptSecrets implements HostStep<DecryptSecrets.Inputs>, Sc
         return !Encryption.wanted(view.manifest())
                 && host.member()
                 && components.apiServerFlags().containsKey(Encryption.FLAG);
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with("encryption/encryption.sh", "controlplane/api-server.sh", "kubelet/respawn.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

@@ -1,31 +1,26 @@
 package dev.kubeone.steps.encryption;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /**
  * The second phase of enabling encryption on a running cluster. API servers start to write encrypted Secrets only after
  * all of them can read them. The last one rewrites the existing Secrets.
  */
-public final class EncryptSecrets implements HostStep<EncryptSecrets.Inputs>, ScriptStep {
+@Does("encrypt secrets in etcd")
+@Uses({"encryption/encryption.sh", "controlplane/api-server.sh", "kubelet/respawn.sh"})
+public final class EncryptSecrets implements HostScript<EncryptSecrets.Inputs> {
     /**
      * @param last whether this is the last control plane to switch
      */
     public record Inputs(Encryption.Inputs encryption, boolean last) {}
-
-    @Override
-    public String title() {
-        return "encrypt secrets in etcd";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -56,16 +51,5 @@ public final class EncryptSecrets implements HostStep<EncryptSecrets.Inputs>, Sc
         return Encryption.wanted(view.manifest())
                 && (components.encryption().equals(Encryption.SWITCHING)
                         || !components.apiServerFlags().containsKey(Encryption.FLAG));
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with("encryption/encryption.sh", "controlplane/api-server.sh", "kubelet/respawn.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

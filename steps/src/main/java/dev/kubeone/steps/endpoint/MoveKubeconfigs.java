@@ -1,28 +1,23 @@
 package dev.kubeone.steps.endpoint;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 
 /** Points a node's kubeconfigs at the new API endpoint. The old one is not used, so it may be down. */
-public final class MoveKubeconfigs implements Step<MoveKubeconfigs.Inputs>, ScriptStep {
+@Does("move the kubeconfigs to the new API endpoint")
+@Uses({"kubelet/kubelet-says.sh", "kubelet/respawn.sh"})
+public final class MoveKubeconfigs implements ScriptStep<MoveKubeconfigs.Inputs> {
 
     public record Inputs(String node, String server, String localServer) {}
-
-    @Override
-    public String title() {
-        return "move the kubeconfigs to the new API endpoint";
-    }
 
     public Optional<PlannedStep> planned(ClusterView view, HostView host, List<String> previous) {
         var wanted = view.manifest().controlPlaneEndpoint();
@@ -36,15 +31,5 @@ public final class MoveKubeconfigs implements Step<MoveKubeconfigs.Inputs>, Scri
                 .skippable()
                 .mayInterrupt()
                 .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("kubelet/kubelet-says.sh", "kubelet/respawn.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

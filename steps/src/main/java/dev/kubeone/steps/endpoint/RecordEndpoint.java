@@ -5,22 +5,18 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
 /** Completes a change of the API endpoint, and reports when the old one can be removed. */
-public final class RecordEndpoint implements Step<RecordEndpoint.Inputs>, ScriptStep {
+@Does("store the new API endpoint in kubeadm's configuration")
+public final class RecordEndpoint implements ScriptStep<RecordEndpoint.Inputs> {
 
     public record Inputs(String kubeadmConfig, String advice) {}
-
-    @Override
-    public String title() {
-        return "store the new API endpoint in kubeadm's configuration";
-    }
 
     public Optional<PlannedStep> planned(ClusterView view, HostView host, List<String> previous) {
         var others = view.unlisted().nodes().stream().map(node -> node.name()).toList();

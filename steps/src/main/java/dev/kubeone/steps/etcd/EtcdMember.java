@@ -2,13 +2,13 @@ package dev.kubeone.steps.etcd;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.CommandResult;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.HostSession;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.ScriptReport;
 import java.io.IOException;
@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 
 /** Snapshot operations on the etcd member of one host. */
 public final class EtcdMember {
-    private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Duration TAKE = Duration.ofMinutes(10);
     private static final Duration READ = Duration.ofMinutes(30);
     private static final Duration SHORT = Duration.ofSeconds(20);
@@ -105,7 +104,7 @@ public final class EtcdMember {
 
     private JsonNode parse(String json) {
         try {
-            return JSON.readTree(json);
+            return Json.MAPPER.readTree(json);
         } catch (JsonProcessingException e) {
             throw new OperatorException(
                     FailureKind.ETCD,

@@ -65,4 +65,14 @@ public abstract class Feature {
     public Stream<String> sources(KubeOneCluster manifest) {
         return Stream.of();
     }
+
+    /** A feature that consists only of steps on the cluster, whose drift is that of addons. */
+    public static Feature ofAddons(String name, String gives, ClusterStep<?>... steps) {
+        return new Feature(name, DriftKind.addons, gives) {
+            @Override
+            public List<ClusterStep<?>> onCluster() {
+                return List.of(steps);
+            }
+        };
+    }
 }

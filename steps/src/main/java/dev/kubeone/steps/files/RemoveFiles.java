@@ -1,26 +1,21 @@
 package dev.kubeone.steps.files;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 
 /** Removes the files that a run wrote and that the manifest does not list. */
-public final class RemoveFiles implements HostStep<RemoveFiles.Inputs>, ScriptStep {
+@Does("remove obsolete files")
+@Uses({"kubelet/record.sh", "kubelet/restart.sh", "files/undo.sh", "files/services.sh"})
+public final class RemoveFiles implements HostScript<RemoveFiles.Inputs> {
     public record Inputs(List<String> obsoleteFiles) {}
-
-    @Override
-    public String title() {
-        return "remove obsolete files";
-    }
 
     @Override
     public boolean wanted(ClusterView view, HostView host) {
@@ -45,16 +40,5 @@ public final class RemoveFiles implements HostStep<RemoveFiles.Inputs>, ScriptSt
                         .skippable()
                         .mayInterrupt(paths.stream().anyMatch(WriteFiles::restartsService))
                         .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with("kubelet/record.sh", "kubelet/restart.sh", "files/undo.sh", "files/services.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

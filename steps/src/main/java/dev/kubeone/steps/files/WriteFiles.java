@@ -5,29 +5,26 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.InputFamily;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Writes the manifest's files, and restarts containerd or the kubelet if it reads one. */
-public final class WriteFiles implements HostStep<WriteFiles.Inputs>, ScriptStep {
+@Does("write the manifest's files")
+@Uses({"kubelet/record.sh", "kubelet/restart.sh", "files/undo.sh", "files/services.sh"})
+public final class WriteFiles implements HostScript<WriteFiles.Inputs> {
     private static final String REFERENCE = "__REFERENCE";
 
     /** @param customFile "n" is the content of the nth file; see the script for the other suffixes */
     public record Inputs(InputFamily customFile) {}
-
-    @Override
-    public String title() {
-        return "write the manifest's files";
-    }
 
     @Override
     public boolean wanted(ClusterView view, HostView host) {
@@ -95,12 +92,6 @@ public final class WriteFiles implements HostStep<WriteFiles.Inputs>, ScriptStep
             }
         }
         return new Inputs(new InputFamily(values));
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with("kubelet/record.sh", "kubelet/restart.sh", "files/undo.sh", "files/services.sh");
     }
 
     @Override

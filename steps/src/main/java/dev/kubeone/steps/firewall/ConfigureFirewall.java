@@ -4,29 +4,26 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Updates only the firewall rules of a host, while other hosts join and leave. Otherwise, {@code PrepareOs} maintains them. */
-public final class ConfigureFirewall implements HostStep<ConfigureFirewall.Inputs>, ScriptStep {
+@Does("configure the firewall")
+@Uses("firewall/firewall.sh")
+public final class ConfigureFirewall implements HostScript<ConfigureFirewall.Inputs> {
 
     /**
      * @param firewallRules see {@link FirewallRules}
      * @param leaving lines of a node's name and one of its rules, which stays if the node's removal was skipped
      */
     public record Inputs(String firewallRules, Optional<String> leaving) {}
-
-    @Override
-    public String title() {
-        return "configure the firewall";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -50,11 +47,6 @@ public final class ConfigureFirewall implements HostStep<ConfigureFirewall.Input
                 : Need.of(this, host, reason)
                         .inputs(new Inputs(rules, Optional.of(leaving).filter(any -> !removed.isEmpty())))
                         .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("firewall/firewall.sh");
     }
 
     @Override

@@ -1,29 +1,24 @@
 package dev.kubeone.steps.hardening;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Applies the file modes and ownership of the CIS benchmark. Nothing restarts. */
-public final class HardenHost implements HostStep<HardenHost.Inputs>, ScriptStep {
+@Does("restrict file modes and ownership")
+@Uses({"kubelet/record.sh", "kubelet/modes.sh"})
+public final class HardenHost implements HostScript<HardenHost.Inputs> {
     private static final String ETCD_OWNER = "etcd:etcd";
 
     public record Inputs(boolean controlPlane) {}
-
-    @Override
-    public String title() {
-        return "restrict file modes and ownership";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -50,15 +45,5 @@ public final class HardenHost implements HostStep<HardenHost.Inputs>, ScriptStep
                                 .filter(owner -> !owner.equals(ETCD_OWNER))
                                 .map(owner -> Difference.of("owner of /var/lib/etcd", owner, ETCD_OWNER)))
                 .toList();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("kubelet/record.sh", "kubelet/modes.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

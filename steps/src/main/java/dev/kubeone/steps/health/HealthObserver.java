@@ -85,7 +85,10 @@ public final class HealthObserver {
                                 .toList(),
                         reports.stream()
                                 .flatMap(host -> CertificateHealth.of(host, clock.instant()))
-                                .toList())
+                                .toList(),
+                        null,
+                        List.of(),
+                        "")
                 .withRebootRequired(reports.stream()
                         .filter(HostReport::rebootRequired)
                         .map(HostReport::name)

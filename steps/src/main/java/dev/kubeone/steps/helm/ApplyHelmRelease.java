@@ -20,6 +20,7 @@ import dev.kubeone.steps.secrets.ResolvedReferences;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.secrets.UserStrings;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.InputCodec;
 import dev.kubeone.steps.step.InputFamily;
 import dev.kubeone.steps.step.Need;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Installs a Helm release, or upgrades it if its chart or values have changed. */
+@Does("install Helm releases")
 public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inputs> {
     private static final int DIGITS = 40;
 
@@ -72,11 +74,6 @@ public final class ApplyHelmRelease implements ClusterStep<ApplyHelmRelease.Inpu
     @Override
     public boolean wanted(ClusterView view) {
         return !view.manifest().helmReleases().isEmpty();
-    }
-
-    @Override
-    public String title() {
-        return "install Helm releases";
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.kubeone.steps.helm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.kubeone.catalog.objects.Documents;
+import dev.kubeone.model.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  * command cannot be used, because it lets {@code lookup} read the cluster of the user's kubeconfig.
  */
 final class ChartOutput {
-    private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern TEMPLATE = Pattern.compile("templates/(.*/)?(?!NOTES\\.txt$)[^_./][^/]*");
 
     private ChartOutput() {}
@@ -64,7 +63,7 @@ final class ChartOutput {
         var documents = new ArrayList<JsonNode>();
         for (var line : report.lines().filter(each -> each.startsWith("\"")).toList()) {
             // Helm removes this from a template's output.
-            Documents.parse(JSON.readTree(line).asText().replace("<no value>", ""))
+            Documents.parse(Json.MAPPER.readTree(line).asText().replace("<no value>", ""))
                     .forEach(document -> documents.add(document.tree()));
         }
         return documents;

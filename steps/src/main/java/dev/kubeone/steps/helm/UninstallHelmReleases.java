@@ -12,6 +12,7 @@ import dev.kubeone.steps.kubernetes.Pruned;
 import dev.kubeone.steps.kubernetes.Releases.Caller;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Uninstalls Helm releases that were removed from the manifest. Unmanaged releases are never changed. */
+@Does("uninstall Helm releases that were removed from the manifest")
 public final class UninstallHelmReleases implements ClusterStep<UninstallHelmReleases.Inputs> {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -31,11 +33,6 @@ public final class UninstallHelmReleases implements ClusterStep<UninstallHelmRel
      * @param deleteData objects that the plan deletes with their user data
      */
     public record Inputs(List<String> releases, Optional<List<String>> deleteData) {}
-
-    @Override
-    public String title() {
-        return "uninstall Helm releases that were removed from the manifest";
-    }
 
     /** Returns the managed releases that are no longer in the manifest, as {@code namespace/name}. */
     public static List<String> removed(KubeOneCluster manifest, ApiFacts facts) {

@@ -7,7 +7,6 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.step.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +27,6 @@ public final class DrainHooks {
         operation = kind.verb();
         Stream.concat(view.servingHosts().stream(), view.leaving().stream())
                 .forEach(host -> hosts.put(host.name(), host));
-    }
-
-    public static Stream<Step<?>> steps() {
-        return Stream.of(SCRIPT, JOB);
     }
 
     public List<Stage> addedTo(List<Stage> stages) {

@@ -6,26 +6,22 @@ import dev.kubeone.model.manifest.Hooks;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.InputFamily;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Runs a script hook on the host of a drained node. An interrupted hook runs again, so it must be idempotent. */
-public final class RunHook implements Step<RunHook.Inputs>, ScriptStep {
+@Does("run a hook")
+public final class RunHook implements ScriptStep<RunHook.Inputs> {
     private static final String NOT_YET = "not yet: ";
 
     public record Inputs(HookCall call, String script) {}
 
     public record Environment(String script, long leftSeconds, InputFamily kubeone) {}
-
-    @Override
-    public String title() {
-        return "run a hook";
-    }
 
     PlannedStep planned(HostView host, HookCall call, Hooks.Hook hook) {
         return call.planned(

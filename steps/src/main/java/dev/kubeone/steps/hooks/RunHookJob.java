@@ -5,8 +5,9 @@ import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.Hooks;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.steps.kubernetes.pods.JobRun;
+import dev.kubeone.steps.kubernetes.pods.KubernetesJobRun;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
@@ -18,15 +19,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a hook as a Kubernetes Job. A Job that reports "not yet" is deleted and created again. */
+@Does("run a hook as a Job")
 public final class RunHookJob implements Step<RunHookJob.Inputs> {
 
     /** @param cronJob the CronJob that provides the Job template */
     public record Inputs(HookCall call, String namespace, String cronJob) {}
-
-    @Override
-    public String title() {
-        return "run a hook as a Job";
-    }
 
     PlannedStep planned(HostView host, HookCall call, Hooks.Hook hook) {
         var what = "Job from CronJob " + hook.namespace() + "/" + hook.fromCronJob();
@@ -40,12 +37,12 @@ public final class RunHookJob implements Step<RunHookJob.Inputs> {
     }
 
     private static Optional<String> attempt(StepContext context, Inputs inputs, Duration limit) {
-        var last = new AtomicReference<@Nullable JobRun>();
+        var last = new AtomicReference<@Nullable KubernetesJobRun>();
         try {
             context.progress().await("hook " + inputs.call().name(), limit, () -> {
                 var job = poll(context, inputs, last.get());
                 last.set(job);
-                return job.state() == JobRun.State.RUNNING
+                return job.state() == KubernetesJobRun.State.RUNNING
                         ? Optional.of("Job " + job.name() + " has not finished, " + job.says())
                         : Optional.empty();
             });
@@ -55,16 +52,16 @@ public final class RunHookJob implements Step<RunHookJob.Inputs> {
                     : e;
         }
         var job = Objects.requireNonNull(last.get());
-        if (job.state() == JobRun.State.FAILED) {
+        if (job.state() == KubernetesJobRun.State.FAILED) {
             throw inputs.call()
                     .failed(
                             "Job " + inputs.namespace() + "/" + job.name() + " has failed (" + job.says() + ")",
                             "run kubectl -n " + inputs.namespace() + " logs job/" + job.name());
         }
-        return job.state() == JobRun.State.NOT_YET ? Optional.of(job.says()) : Optional.empty();
+        return job.state() == KubernetesJobRun.State.NOT_YET ? Optional.of(job.says()) : Optional.empty();
     }
 
-    private static JobRun poll(StepContext context, Inputs inputs, @Nullable JobRun started) {
+    private static KubernetesJobRun poll(StepContext context, Inputs inputs, @Nullable KubernetesJobRun started) {
         try (var api = context.api()) {
             var job = started == null
                     ? api.jobs()
@@ -74,7 +71,7 @@ public final class RunHookJob implements Step<RunHookJob.Inputs> {
                                     name(context, inputs),
                                     variables(context, inputs))
                     : api.jobs().find(inputs.namespace(), started.name());
-            if (job.state() == JobRun.State.NOT_YET) {
+            if (job.state() == KubernetesJobRun.State.NOT_YET) {
                 api.jobs().delete(inputs.namespace(), job.name());
             }
             return job;

@@ -38,6 +38,7 @@ public final class HostAddresses {
                 ownKey ? "" : host.sshCertFile(),
                 host.bastionHostPublicKey(),
                 host.sshAgentSocket(),
-                null);
+                null,
+                "");
     }
 }

@@ -98,7 +98,7 @@ record ImportedComponents(KubeOneCluster manifest, SettingsReport report, Additi
             case Setting.FLAG -> flag(field, setting);
             case Setting.ENV ->
                 additions.append(
-                        ROOT + field + ".extraEnvs", new PodSettings.NamedValue(setting.name(), setting.value()));
+                        ROOT + field + ".extraEnvs", new PodSettings.Variable(setting.name(), setting.value()));
             case Setting.MOUNT -> additions.append(ROOT + field + ".extraVolumes", volume(setting));
             default -> additions.append(ROOT + field + ".patches", Map.of("patch", text(setting.value())));
         }
@@ -140,8 +140,8 @@ record ImportedComponents(KubeOneCluster manifest, SettingsReport report, Additi
             additions.set(Additions.path(ROOT + field + ".flags", setting.name()), value);
         } else {
             setting.values()
-                    .forEach(each -> additions.append(
-                            ROOT + field + ".extraArgs", new PodSettings.NamedValue(setting.name(), each)));
+                    .forEach(each ->
+                            additions.append(ROOT + field + ".extraArgs", new PodSettings.Flag(setting.name(), each)));
         }
     }
 }

@@ -5,23 +5,15 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
-import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.Set;
 
 /** Joins a worker node. */
-public final class JoinWorker implements HostStep<Join.Inputs>, ScriptStep {
-    @Override
-    public boolean startsNode() {
-        return true;
-    }
-
-    @Override
-    public String title() {
-        return "join as a worker";
-    }
+@Does(value = "join as a worker", startsNode = true)
+public final class JoinWorker implements HostScript<Join.Inputs> {
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

@@ -9,16 +9,31 @@ import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.kubeadm.PodPatches;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 import java.util.Set;
 
 /** Initializes the first control plane. */
-public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptStep {
+@Does(value = "kubeadm init", startsNode = true)
+@Uses({
+    "encryption/encryption.sh",
+    "endpoint/own-endpoint.sh",
+    "pki/bundle.sh",
+    "pki/user-files.sh",
+    "kubeadm/render.sh",
+    "kubeadm/patches.sh",
+    "packages/pull.sh",
+    "etcd/data/scratch.sh",
+    "join/found-etcd.sh",
+    "kubelet/kubelet-says.sh",
+    "kubelet/static-pods.sh",
+    "join/earlier-node.sh"
+})
+public final class KubeadmInit implements HostScript<KubeadmInit.Inputs> {
     /** @param seed a directory on the host with the CAs and etcd data to start from */
     public record Inputs(
             String kubeadmConfig,
@@ -28,16 +43,6 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
             Optional<Integer> endpointPort,
             Optional<String> seed,
             PodPatches.Inputs patches) {}
-
-    @Override
-    public boolean startsNode() {
-        return true;
-    }
-
-    @Override
-    public String title() {
-        return "kubeadm init";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -70,24 +75,6 @@ public final class KubeadmInit implements HostStep<KubeadmInit.Inputs>, ScriptSt
                 .attempts(3)
                 .interruptible()
                 .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with(
-                        "encryption/encryption.sh",
-                        "endpoint/own-endpoint.sh",
-                        "pki/bundle.sh",
-                        "pki/user-files.sh",
-                        "kubeadm/render.sh",
-                        "kubeadm/patches.sh",
-                        "packages/pull.sh",
-                        "etcd/data/scratch.sh",
-                        "join/found-etcd.sh",
-                        "kubelet/kubelet-says.sh",
-                        "kubelet/static-pods.sh",
-                        "join/earlier-node.sh");
     }
 
     @Override

@@ -9,18 +9,20 @@ import dev.kubeone.steps.join.CloudTaint;
 import dev.kubeone.steps.kubeadm.KubeletSettings;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Writes the per-host kubelet settings before the host becomes a node and whenever they change in the manifest. */
-public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>, ScriptStep {
+@Does("configure the kubelet")
+@Uses({"kubelet/record.sh", "kubelet/restart.sh", "kubelet/checkpoints.sh", "files/undo.sh"})
+public final class ConfigureKubelet implements HostScript<ConfigureKubelet.Inputs> {
     private static final String EXTERNAL = "external";
 
     /**
@@ -43,11 +45,6 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
 
     /** The script also gets the file of defaults and the flags to remove, which would make plans larger. */
     public record Environment(Inputs inputs, Optional<String> kubeletDefaults, String oldFlags) {}
-
-    @Override
-    public String title() {
-        return "configure the kubelet";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -98,12 +95,6 @@ public final class ConfigureKubelet implements HostStep<ConfigureKubelet.Inputs>
                                 KubeletCheck.KUBELET.of(host), KubeletSettings.of(view.manifest(), host.config()))
                 ? Optional.of("the kubelet's CPU or memory manager changes")
                 : Optional.empty();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with("kubelet/record.sh", "kubelet/restart.sh", "kubelet/checkpoints.sh", "files/undo.sh");
     }
 
     @Override

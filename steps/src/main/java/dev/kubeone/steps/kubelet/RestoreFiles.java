@@ -7,21 +7,17 @@ import dev.kubeone.steps.etcd.storage.MemberScripts;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeReadiness;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Restores modified Kubernetes files and restarts the components that use them. */
-public final class RestoreFiles implements HostStep<RestoreFiles.Inputs>, ScriptStep {
+@Does("restore Kubernetes files")
+public final class RestoreFiles implements HostScript<RestoreFiles.Inputs> {
     public record Inputs(String kubernetesVersion, String node) {}
-
-    @Override
-    public String title() {
-        return "restore Kubernetes files";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

@@ -14,6 +14,7 @@ import dev.kubeone.steps.kubernetes.machines.MachineProvisioner;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.secrets.ResolvedReferences;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Applies a MachineDeployment from the manifest. Its controller immediately starts to create or replace machines. */
+@Does("apply MachineDeployments")
 public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDeployment.Inputs> {
     private static final Set<String> CONTROLLERS = Set.of("machine-controller", "operating-system-manager");
     private static final Duration CONTROLLERS_READY = Duration.ofMinutes(10);
@@ -33,11 +35,6 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
      *     older versions
      */
     public record Inputs(String digest, List<String> objects, Optional<String> resolved) {}
-
-    @Override
-    public String title() {
-        return "apply MachineDeployments";
-    }
 
     @Override
     public boolean wanted(ClusterView view) {

@@ -9,12 +9,14 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.secrets.CloudCredentials;
 import dev.kubeone.steps.secrets.MachineCredentials;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
 /** Stores the credentials for provisioning machines and pulling their images. */
+@Does("store machine-controller credentials in the cluster")
 public final class PublishMachineCredentials implements ClusterStep<PublishMachineCredentials.Inputs> {
     /** Contains only secret references. */
     public record Inputs(Optional<String> provider, Optional<String> registries) {}
@@ -24,11 +26,6 @@ public final class PublishMachineCredentials implements ClusterStep<PublishMachi
             "Deployment/machine-controller",
             "Deployment/machine-controller-webhook",
             "Deployment/operating-system-manager");
-
-    @Override
-    public String title() {
-        return "store machine-controller credentials in the cluster";
-    }
 
     @Override
     public boolean wanted(ClusterView view) {

@@ -10,6 +10,7 @@ import dev.kubeone.steps.kubernetes.machines.Machine;
 import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
@@ -18,17 +19,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Deletes a MachineDeployment and waits until the provider has deleted all of its machines. */
+@Does("remove machines that are not in the manifest")
 public final class RemoveMachines implements ClusterStep<RemoveMachines.Inputs> {
     private static final Duration DRAINED = Duration.ofHours(2);
     private static final Duration AT_ONCE = Duration.ofMinutes(15);
 
     /** @param drains whether to evict pods first, respecting their budgets */
     public record Inputs(String machineDeployment, boolean drains, long limitSeconds) {}
-
-    @Override
-    public String title() {
-        return "remove machines that are not in the manifest";
-    }
 
     @Override
     public boolean wanted(ClusterView view) {

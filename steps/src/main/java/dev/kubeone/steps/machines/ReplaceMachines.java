@@ -5,6 +5,7 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
@@ -12,14 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Starts the replacement of the machines of a MachineDeployment, which receive the endpoint and CAs only when they join. */
+@Does("replace machines")
 public final class ReplaceMachines implements Step<ReplaceMachines.Inputs> {
 
     public record Inputs(String machineDeployment) {}
-
-    @Override
-    public String title() {
-        return "replace machines";
-    }
 
     /** Returns this step and the wait for its rollout, for every MachineDeployment in the cluster. */
     public Stream<PlannedStep> planned(ClusterView view, String reason) {

@@ -10,6 +10,7 @@ import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
@@ -22,16 +23,12 @@ import java.util.stream.Stream;
  * Waits until all machines of a MachineDeployment are Ready at the desired kubelet version and no old ones remain. If a
  * machine is stuck, the step fails with the reason and the run parks.
  */
+@Does("roll out machines")
 public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs> {
     /** Enough to replace 100 machines sequentially. A stalled rollout is detected much earlier. */
     private static final Duration LONGEST = Duration.ofHours(24);
 
     public record Inputs(String machineDeployment) {}
-
-    @Override
-    public String title() {
-        return "roll out machines";
-    }
 
     @Override
     public boolean wanted(ClusterView view) {

@@ -8,20 +8,17 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
 /** Sets the kubelet version of a MachineDeployment and keeps its other fields. Its controller replaces the machines. */
+@Does("upgrade MachineDeployments")
 public final class UpgradeMachineDeployment implements ClusterStep<UpgradeMachineDeployment.Inputs> {
     /** @param kubelet the version, without a leading v */
     public record Inputs(String machineDeployment, String kubelet) {}
-
-    @Override
-    public String title() {
-        return "upgrade MachineDeployments";
-    }
 
     @Override
     public boolean wanted(ClusterView view) {

@@ -6,8 +6,7 @@ import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
 import dev.kubeone.hosts.Redactor;
 import dev.kubeone.hosts.Secret;
-import dev.kubeone.manifests.machines.MachineDeployments;
-import dev.kubeone.model.failure.Failure;
+import dev.kubeone.manifests.machines.MachineObjects;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.secret.FreeValue.Place;
@@ -27,7 +26,7 @@ public final class WantedMachines {
 
     /** Leaves secret references unresolved, for planning. */
     public static WantedMachines of(KubeOneCluster manifest) {
-        return new WantedMachines(MachineDeployments.of(manifest).stream()
+        return new WantedMachines(MachineObjects.of(manifest).stream()
                 .map(tree -> object(marked(tree).toString()))
                 .toList());
     }
@@ -54,12 +53,12 @@ public final class WantedMachines {
     public static OperatorException withoutSecrets(OperatorException e, KubeObject wanted, Secrets secrets) {
         var values = SecretsInValues.secrets(wanted.json(), Place.VALUE, secrets);
         var failure = e.failure();
-        return new OperatorException(new Failure(
+        return new OperatorException(
                 failure.kind(),
                 failure.what(),
                 failure.where(),
                 Redactor.of(values).redact(failure.why()),
-                failure.next()));
+                failure.next());
     }
 
     /** Returns a keyed digest of the object with its values resolved, or empty if it has no references. */

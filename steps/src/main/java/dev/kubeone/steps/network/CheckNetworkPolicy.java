@@ -7,13 +7,13 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.addons.objects.ObjectSet;
 import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.kubernetes.pods.PolicyProbe;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptReport;
@@ -27,6 +27,7 @@ import java.util.Optional;
  * Proves that the node enforces NetworkPolicies: a new pod reaches a CoreDNS pod, does not while a policy denies its egress,
  * and does again afterwards. Egress is enforced on the pod's own node, so each node is checked by its own pod.
  */
+@Does(value = "check that a deny policy blocks traffic", gate = true)
 public final class CheckNetworkPolicy implements HostStep<CheckNetworkPolicy.Inputs> {
     private static final Duration STARTS = Duration.ofMinutes(3);
     private static final Duration TAKES_EFFECT = Duration.ofMinutes(1);
@@ -51,16 +52,6 @@ public final class CheckNetworkPolicy implements HostStep<CheckNetworkPolicy.Inp
                                 .filter(Component::enforcesNetworkPolicies)
                                 .isPresent())
                 .findFirst();
-    }
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
-
-    @Override
-    public String title() {
-        return "check that a deny policy blocks traffic";
     }
 
     @Override

@@ -2,20 +2,21 @@ package dev.kubeone.steps.network;
 
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Checks that a pod on the node can reach the API server's Service and the cluster DNS. */
-public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, ScriptStep {
+@Does(value = "check the pod network", gate = true, needsNode = true, readOnly = true)
+@Uses({"firewall/forwarding.sh", "network/in-pod.sh"})
+public final class CheckPodNetwork implements HostScript<CheckPodNetwork.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     /**
@@ -32,21 +33,6 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
      */
     public record Environment(
             String podUid, String dnsName, String apiAddress, String dnsAddress, List<String> dnsElsewhere) {}
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
-
-    @Override
-    public boolean needsNode() {
-        return true;
-    }
-
-    @Override
-    public String title() {
-        return "check the pod network";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -76,18 +62,8 @@ public final class CheckPodNetwork implements HostStep<CheckPodNetwork.Inputs>, 
     }
 
     @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("firewall/forwarding.sh", "network/in-pod.sh");
-    }
-
-    @Override
     public Class<Environment> environment() {
         return Environment.class;
-    }
-
-    @Override
-    public boolean readOnly() {
-        return true;
     }
 
     @Override

@@ -4,16 +4,14 @@ import static dev.kubeone.steps.network.NetworkCheck.NETWORK;
 import static dev.kubeone.steps.services.ServicesCheck.SERVICES;
 
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,18 +22,21 @@ import org.jspecify.annotations.Nullable;
  * routes and rules, if a network or firewall restart removed them; and the flannel plugin binary, which no package
  * owns.
  */
-public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, ScriptStep {
+@Does("repair the node's pod network")
+@Uses({
+    "network/pod-range.sh",
+    "check/curl.sh",
+    "services/service-probe.sh",
+    "join/earlier-node.sh",
+    "kubelet/respawn.sh"
+})
+public final class RenewPodRange implements HostScript<RenewPodRange.Inputs> {
     /**
      * @param alone whether there is no other node to route to
      * @param services the Service subnet; absent in histories of older versions
      */
     public record Inputs(
             String node, boolean alone, @Nullable String services) {}
-
-    @Override
-    public String title() {
-        return "repair the node's pod network";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -87,21 +88,5 @@ public final class RenewPodRange implements HostStep<RenewPodRange.Inputs>, Scri
     @Override
     public boolean wanted(ClusterView view, HostView host) {
         return false;
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with(
-                        "network/pod-range.sh",
-                        "check/curl.sh",
-                        "services/service-probe.sh",
-                        "join/earlier-node.sh",
-                        "kubelet/respawn.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

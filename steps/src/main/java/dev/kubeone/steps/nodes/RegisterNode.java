@@ -1,23 +1,17 @@
 package dev.kubeone.steps.nodes;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Recreates the deleted Node object of a member host. A host that has since been renamed cannot register. */
-public final class RegisterNode implements HostStep<RegisterNode.Inputs>, ScriptStep {
+@Does("register the node again")
+public final class RegisterNode implements HostScript<RegisterNode.Inputs> {
     public record Inputs(String node) {}
-
-    @Override
-    public String title() {
-        return "register the node again";
-    }
 
     @Override
     public boolean wanted(ClusterView view, HostView host) {
@@ -34,10 +28,5 @@ public final class RegisterNode implements HostStep<RegisterNode.Inputs>, Script
                         .skippable()
                         .planned()
                 : Optional.empty();
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

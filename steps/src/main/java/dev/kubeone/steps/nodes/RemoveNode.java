@@ -5,6 +5,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
@@ -14,14 +15,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Deletes the Node object of a host that is removed from the cluster. */
+@Does("remove the node")
 public final class RemoveNode implements HostStep<RemoveNode.Inputs> {
     /** @param serverNames the addresses of a control plane that leaves, which future API server certificates must not have */
     public record Inputs(String node, Optional<List<String>> serverNames) {}
-
-    @Override
-    public String title() {
-        return "remove the node";
-    }
 
     /** If the API is unavailable, the node may still exist. */
     @Override

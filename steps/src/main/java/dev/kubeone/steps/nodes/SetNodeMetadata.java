@@ -9,6 +9,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubernetes.ManagedTaints;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sets a node's labels, annotations and taints from the manifest. */
+@Does("set labels, annotations and taints")
 public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
     public record Inputs(
             String node, Map<String, String> labels, Map<String, String> annotations, List<Taint> taints) {}
@@ -33,11 +35,6 @@ public final class SetNodeMetadata implements HostStep<SetNodeMetadata.Inputs> {
     private static final String OWN_LABELS = "kubeone.io/labels";
 
     private static final String OWN_ANNOTATIONS = "kubeone.io/annotations";
-
-    @Override
-    public String title() {
-        return "set labels, annotations and taints";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

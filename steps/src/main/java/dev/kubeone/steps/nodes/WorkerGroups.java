@@ -1,11 +1,11 @@
 package dev.kubeone.steps.nodes;
 
+import dev.kubeone.model.fields.Limit;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.StaticWorkers;
 import dev.kubeone.model.manifest.UpgradePolicy;
 import dev.kubeone.model.plan.BatchPolicy;
-import dev.kubeone.model.plan.Limit;
 import dev.kubeone.steps.plan.HostView;
 import java.util.ArrayList;
 import java.util.List;

@@ -20,7 +20,7 @@ import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.firewall.ConnectionObserver;
 import dev.kubeone.steps.hosts.HostAddresses;
 import dev.kubeone.steps.hosts.HostFailures;
-import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.index.FeatureIndex;
 import dev.kubeone.steps.index.HostChecks;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.network.PodObserver;
@@ -223,6 +223,6 @@ public final class HostObserver {
 
     /** Returns the distinct items that the features need observed, one per line. */
     private static String lines(Function<Feature, Stream<String>> wanted) {
-        return Features.ALL.stream().flatMap(wanted).distinct().collect(Collectors.joining("\n"));
+        return FeatureIndex.ALL.stream().flatMap(wanted).distinct().collect(Collectors.joining("\n"));
     }
 }

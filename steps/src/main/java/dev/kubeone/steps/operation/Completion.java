@@ -6,7 +6,6 @@ import dev.kubeone.model.plan.Stage;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ManagedFiles;
-import dev.kubeone.steps.step.Step;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +20,6 @@ import java.util.stream.Stream;
 public record Completion(String marker) {
     /** Complete when the phases have no steps left. */
     public static final Completion CONVERGED = new Completion("");
-
-    /** What {@link #recordOn} plans. */
-    public static final List<Step<?>> STEPS = List.of(new RecordCompletion("", ""));
 
     /**
      * Complete when a final stage has recorded the marker on a control plane host. Use this for actions that leave no
@@ -71,11 +67,8 @@ public record Completion(String marker) {
         var hosts = view.controlPlanes().stream()
                 .filter(host -> host.facts().reachable())
                 .toList();
-        var record = Phase.of(
-                "record the completion",
-                STEPS,
-                (same, outline) ->
-                        outline.stage("Record completion").eachHost(hosts, host -> recordOn(kind, view, host)));
+        var record = Phase.of((same, outline) ->
+                outline.stage("Record completion").eachHost(hosts, host -> recordOn(kind, view, host)));
         return Stream.concat(stages.stream(), record.outline(view).stages().stream())
                 .toList();
     }

@@ -16,7 +16,9 @@ public interface Operation {
     /** Returns the group of all its phases, in their order. */
     Phase phases();
 
-    Completion completion(ClusterView view);
+    default Completion completion(ClusterView view) {
+        return Completion.CONVERGED;
+    }
 
     /** Returns the stages with the needed steps, and the steps that are up to date. Has no side effects. */
     default Outline outline(ClusterView view) {

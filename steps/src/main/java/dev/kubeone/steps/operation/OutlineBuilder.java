@@ -35,17 +35,17 @@ public final class OutlineBuilder {
     }
 
     private final ClusterView observed;
-    private final Phase phase;
+    private final boolean sharing;
     private final Draft draft;
 
-    OutlineBuilder(ClusterView observed, Phase phase, Draft draft) {
+    OutlineBuilder(ClusterView observed, boolean sharing, Draft draft) {
         this.observed = observed;
-        this.phase = phase;
+        this.sharing = sharing;
         this.draft = draft;
     }
 
-    OutlineBuilder of(Phase other) {
-        return new OutlineBuilder(observed, other, draft);
+    OutlineBuilder sharingSteps() {
+        return new OutlineBuilder(observed, true, draft);
     }
 
     Outline build() {
@@ -103,19 +103,14 @@ public final class OutlineBuilder {
 
     /** Returns false for a shared step that is already planned. A gate changes nothing, so it can be repeated. */
     private boolean accept(PlannedStep step) {
-        assert isAmong(phase.steps(), step) : "the phase '" + phase.name() + "' does not declare " + step.name();
+
         if (draft.steps.putIfAbsent(step.id(), step) == null || step.gate()) {
             return true;
         }
-        if (isAmong(phase.shared(), step)) {
+        if (sharing) {
             return false;
         }
-        throw new IllegalStateException(
-                "the phase '" + phase.name() + "' repeats " + step.id() + ", which it does not share");
-    }
-
-    private static boolean isAmong(List<Step<?>> steps, PlannedStep planned) {
-        return steps.stream().anyMatch(step -> step.name().equals(planned.name()));
+        throw new IllegalStateException("a phase that shares no steps repeats " + step.id());
     }
 
     /** One stage, whose lanes run in parallel. */

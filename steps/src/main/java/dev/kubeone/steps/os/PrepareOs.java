@@ -11,19 +11,21 @@ import dev.kubeone.steps.firewall.FirewallRules;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.proxy.HostProxy;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Configures swap, kernel modules, kernel settings, the journal size limit and proxies. */
-public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
+@Does("prepare the operating system")
+@Uses({"network/pod-range.sh", "os/swap.sh", "firewall/firewall.sh", "scripts/aside.sh"})
+public final class PrepareOs implements HostScript<PrepareOs.Inputs> {
     /**
      * @param firewall, selinux from the manifest's host policy
      * @param firewallRules see {@link FirewallRules}
@@ -47,12 +49,8 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
             Optional<String> networkManagerConf,
             Optional<String> needrestartConf,
             Optional<String> proxyUsername,
-            Optional<String> proxyPassword) {}
-
-    @Override
-    public String title() {
-        return "prepare the operating system";
-    }
+            Optional<String> proxyPassword)
+            implements OfFamily {}
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -82,12 +80,6 @@ public final class PrepareOs implements HostStep<PrepareOs.Inputs>, ScriptStep {
                         // Allows time for the host's first boot to finish.
                         .timeoutSeconds(900)
                         .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass(), variant)
-                .with("network/pod-range.sh", "os/swap.sh", "firewall/firewall.sh", "scripts/aside.sh");
     }
 
     @Override

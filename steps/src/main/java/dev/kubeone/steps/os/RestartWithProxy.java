@@ -1,29 +1,24 @@
 package dev.kubeone.steps.os;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.proxy.HostProxy;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Restarts containerd and the kubelet if they run with other proxy settings than those that {@link PrepareOs} writes. */
-public final class RestartWithProxy implements HostStep<RestartWithProxy.Inputs>, ScriptStep {
+@Does("restart services with the proxy settings")
+@Uses({"os/proxy.sh", "kubelet/restart.sh"})
+public final class RestartWithProxy implements HostScript<RestartWithProxy.Inputs> {
     public record Inputs(String proxyId) {}
-
-    @Override
-    public String title() {
-        return "restart services with the proxy settings";
-    }
 
     @Override
     public boolean wanted(ClusterView view, HostView host) {
@@ -50,15 +45,5 @@ public final class RestartWithProxy implements HostStep<RestartWithProxy.Inputs>
                         .timeoutSeconds(420)
                         .mayInterrupt(host.facts().cluster().kubeletConf())
                         .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("os/proxy.sh", "kubelet/restart.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

@@ -1,22 +1,22 @@
 package dev.kubeone.steps.packages;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Configures the package repositories for Kubernetes and containerd. */
-public final class ConfigureRepositories implements HostStep<ConfigureRepositories.Inputs>, ScriptStep {
+@Does("configure package repositories")
+@Uses("scripts/aside.sh")
+public final class ConfigureRepositories implements HostScript<ConfigureRepositories.Inputs> {
     /**
      * @param presentLists pre-existing files that already define one of the repositories
      * @param retiredLists pre-existing files to move aside, one per line
@@ -29,12 +29,8 @@ public final class ConfigureRepositories implements HostStep<ConfigureRepositori
             String kubernetesList,
             String containerdList,
             Optional<List<String>> presentLists,
-            Optional<String> retiredLists) {}
-
-    @Override
-    public String title() {
-        return "configure package repositories";
-    }
+            Optional<String> retiredLists)
+            implements OfFamily {}
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -82,15 +78,5 @@ public final class ConfigureRepositories implements HostStep<ConfigureRepositori
                 ? Optional.of(Difference.because("using the pre-existing " + String.join(", ", repositories.present())
                         + " instead of adding a duplicate source"))
                 : Optional.empty();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass(), variant).with("scripts/aside.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(inputs.family()), inputs);
     }
 }

@@ -9,10 +9,10 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,15 +22,11 @@ import java.util.Optional;
  * Installs kubelet, kubeadm, kubectl and the CNI plugins. Never changes their version on a cluster member; only an
  * upgrade does that.
  */
-public final class InstallKubernetes implements HostStep<InstallKubernetes.Inputs>, ScriptStep {
+@Does("install kubelet, kubeadm and kubectl")
+public final class InstallKubernetes implements HostScript<InstallKubernetes.Inputs> {
     private static final List<String> HELD = List.of("kubelet", "kubeadm", "kubectl", "kubernetes-cni");
 
     public record Inputs(KubernetesPrograms programs) {}
-
-    @Override
-    public String title() {
-        return "install kubelet, kubeadm and kubectl";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

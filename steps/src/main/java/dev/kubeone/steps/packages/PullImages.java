@@ -1,19 +1,18 @@
 package dev.kubeone.steps.packages;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.ProgramFlags;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Pre-pulls the images that a node needs to start. */
-public final class PullImages implements HostStep<PullImages.Inputs>, ScriptStep {
+@Does("pull images")
+public final class PullImages implements HostScript<PullImages.Inputs> {
     /** @param addonImages one per line */
     public record Inputs(Images images, String addonImages) {}
 
@@ -28,11 +27,6 @@ public final class PullImages implements HostStep<PullImages.Inputs>, ScriptStep
             String role,
             String sandboxImage,
             ProgramFlags.Inputs flags) {}
-
-    @Override
-    public String title() {
-        return "pull images";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -78,10 +72,5 @@ public final class PullImages implements HostStep<PullImages.Inputs>, ScriptStep
     @Override
     public Script script(String variant) {
         return script();
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

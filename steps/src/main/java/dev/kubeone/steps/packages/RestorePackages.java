@@ -6,11 +6,11 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeReadiness;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
@@ -19,16 +19,12 @@ import java.util.Optional;
  * Restores a node's kubelet, kubeadm and kubectl to the cluster's version if they were changed. Pods keep running while
  * the kubelet restarts. A running kubelet of another minor release is replaced as in an upgrade, on a drained node.
  */
-public final class RestorePackages implements HostStep<RestorePackages.Inputs>, ScriptStep {
+@Does("restore Kubernetes binaries to the cluster version")
+public final class RestorePackages implements HostScript<RestorePackages.Inputs> {
     private static final String KUBELET = "kubelet";
 
     /** @param endsStaticPods present if the restored kubelet restarts the control plane's pods */
     public record Inputs(KubernetesPrograms programs, String node, Optional<Boolean> endsStaticPods) {}
-
-    @Override
-    public String title() {
-        return "restore Kubernetes binaries to the cluster version";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

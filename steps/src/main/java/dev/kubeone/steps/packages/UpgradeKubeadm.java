@@ -5,10 +5,10 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
@@ -16,13 +16,9 @@ import java.util.Optional;
  * Installs the new kubeadm version, which determines the versions of the other components. Running components are not
  * affected.
  */
-public final class UpgradeKubeadm implements HostStep<UpgradeKubeadm.Inputs>, ScriptStep {
+@Does("upgrade kubeadm")
+public final class UpgradeKubeadm implements HostScript<UpgradeKubeadm.Inputs> {
     public record Inputs(KubernetesPrograms programs) {}
-
-    @Override
-    public String title() {
-        return "upgrade kubeadm";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

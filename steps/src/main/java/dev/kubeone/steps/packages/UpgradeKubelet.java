@@ -7,28 +7,24 @@ import dev.kubeone.steps.kubernetes.ClusterApi;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
 import dev.kubeone.steps.step.Progress;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Upgrades kubelet and kubectl, and waits until the node reports Ready with the new version. */
-public final class UpgradeKubelet implements HostStep<UpgradeKubelet.Inputs>, ScriptStep {
+@Does("upgrade the kubelet")
+public final class UpgradeKubelet implements HostScript<UpgradeKubelet.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     /**
      * @param endsStaticPods whether the new kubelet restarts the control plane's pods
      */
     public record Inputs(KubernetesPrograms programs, String node, boolean endsStaticPods) {}
-
-    @Override
-    public String title() {
-        return "upgrade the kubelet";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

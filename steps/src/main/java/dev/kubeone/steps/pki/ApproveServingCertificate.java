@@ -13,6 +13,7 @@ import dev.kubeone.steps.kubernetes.ServingCertificate;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
@@ -28,6 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Approves the kubelet's serving certificate, which is used for logs, exec and metrics. Kubernetes does not approve it
  * automatically, because a client with node credentials could request any name.
  */
+@Does("approve kubelet serving certificate")
 public final class ApproveServingCertificate implements HostStep<ApproveServingCertificate.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration LOOK = Duration.ofSeconds(20);
@@ -38,11 +40,6 @@ public final class ApproveServingCertificate implements HostStep<ApproveServingC
      *     addresses are not used. They are with a cloud controller manager, and for a control plane's second address.
      */
     public record Inputs(String node, List<String> names, Optional<List<String>> reserved) {}
-
-    @Override
-    public String title() {
-        return "approve kubelet serving certificate";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

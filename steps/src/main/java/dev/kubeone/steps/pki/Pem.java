@@ -1,14 +1,17 @@
 package dev.kubeone.steps.pki;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringReader;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.bouncycastle.util.encoders.DecoderException;
+import org.bouncycastle.util.io.pem.PemReader;
 
 /** Reads PEM text, and ignores what surrounds its blocks. */
 public final class Pem {
@@ -16,13 +19,19 @@ public final class Pem {
 
     private Pem() {}
 
-    /** @throws IllegalArgumentException if a block is not valid base64 */
+    /** @throws IllegalArgumentException if a block is malformed */
     static List<byte[]> blocks(String text, String type) {
-        return Pattern.compile("(?sm)^-----BEGIN " + type + "-----(.*?)^-----END")
-                .matcher(text)
-                .results()
-                .map(block -> Base64.getMimeDecoder().decode(block.group(1)))
-                .toList();
+        var found = new ArrayList<byte[]>();
+        try (var reader = new PemReader(new StringReader(text))) {
+            for (var block = reader.readPemObject(); block != null; block = reader.readPemObject()) {
+                if (block.getType().equals(type)) {
+                    found.add(block.getContent());
+                }
+            }
+        } catch (IOException | DecoderException e) {
+            throw new IllegalArgumentException(e);
+        }
+        return found;
     }
 
     /** @throws IllegalArgumentException if a certificate is malformed */

@@ -19,6 +19,6 @@ public record PrintedCertificate(String name, String base64) {
 
     /** Returns empty if the file contains no valid certificate. */
     public Optional<X509Certificate> parsed() {
-        return Pem.leaf("-----BEGIN CERTIFICATE-----\n" + base64 + "\n-----END");
+        return Pem.leaf("-----BEGIN CERTIFICATE-----\n" + base64 + "\n-----END CERTIFICATE-----");
     }
 }

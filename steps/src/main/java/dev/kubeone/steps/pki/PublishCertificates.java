@@ -10,6 +10,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.render.ConfigMaps;
 import dev.kubeone.steps.step.Applied;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Publishes the CA bundle as a ConfigMap in kube-system for pods to mount. */
+@Does("publish the CA bundle")
 public final class PublishCertificates implements ClusterStep<PublishCertificates.Inputs> {
     /** The name of the ConfigMap and of its entry in the record of applied objects. */
     private static final String NAME = "ca-bundle";
@@ -24,11 +26,6 @@ public final class PublishCertificates implements ClusterStep<PublishCertificate
     private static final String KEY = "ca-bundle.pem";
 
     public record Inputs(String digest, String caBundle) {}
-
-    @Override
-    public String title() {
-        return "publish the CA bundle";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

@@ -2,19 +2,17 @@ package dev.kubeone.steps.pki;
 
 import dev.kubeone.model.facts.ComponentFacts;
 import dev.kubeone.model.manifest.ApiEndpoint;
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.network.IpAddress;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +24,9 @@ import java.util.stream.Stream;
  * Renews the certificates of a running control plane before they expire, and adds missing API endpoint names. {@link
  * RenewExpiredCertificates} repairs a control plane without valid certificates.
  */
-public final class RenewCertificates implements HostStep<RenewCertificates.Inputs>, ScriptStep {
+@Does("renew control plane certificates")
+@Uses({"controlplane/api-server.sh", "kubelet/respawn.sh", "pki/bundle.sh", "pki/user-pods.sh", "pki/renew.sh"})
+public final class RenewCertificates implements HostScript<RenewCertificates.Inputs> {
     private static final long SOON_SECONDS = Duration.ofDays(30).toSeconds();
 
     /** Longer than any certificate is valid. */
@@ -36,11 +36,6 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
     private static final int PART = 3;
 
     public record Inputs(String kubeadmConfig, long soonSeconds, String names) {}
-
-    @Override
-    public String title() {
-        return "renew control plane certificates";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -120,21 +115,5 @@ public final class RenewCertificates implements HostStep<RenewCertificates.Input
     private static String ending(long seconds) {
         var left = Duration.ofSeconds(seconds);
         return "certificates expire in " + (left.toDays() > 1 ? left.toDays() + " days" : left.toHours() + " hours");
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with(
-                        "controlplane/api-server.sh",
-                        "kubelet/respawn.sh",
-                        "pki/bundle.sh",
-                        "pki/user-pods.sh",
-                        "pki/renew.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

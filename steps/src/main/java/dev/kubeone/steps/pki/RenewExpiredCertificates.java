@@ -2,17 +2,15 @@ package dev.kubeone.steps.pki;
 
 import static dev.kubeone.steps.pki.PkiCheck.PKI;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,13 +19,10 @@ import java.util.stream.Stream;
  * certificate, without which the kubelet does not start. The etcd members may not trust each other, so the step does
  * not wait for the API, which is unavailable until enough control planes are repaired.
  */
-public final class RenewExpiredCertificates implements HostStep<RenewExpiredCertificates.Inputs>, ScriptStep {
+@Does("renew expired or untrusted certificates")
+@Uses({"controlplane/api-server.sh", "kubelet/respawn.sh", "pki/certificates.sh", "pki/bundle.sh", "pki/user-pods.sh"})
+public final class RenewExpiredCertificates implements HostScript<RenewExpiredCertificates.Inputs> {
     public record Inputs(String kubeadmConfig, String node) {}
-
-    @Override
-    public String title() {
-        return "renew expired or untrusted certificates";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -54,21 +49,5 @@ public final class RenewExpiredCertificates implements HostStep<RenewExpiredCert
                         .attempts(3)
                         .mayInterrupt()
                         .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with(
-                        "controlplane/api-server.sh",
-                        "kubelet/respawn.sh",
-                        "pki/certificates.sh",
-                        "pki/bundle.sh",
-                        "pki/user-pods.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

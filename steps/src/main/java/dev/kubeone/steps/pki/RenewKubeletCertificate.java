@@ -9,11 +9,11 @@ import dev.kubeone.steps.join.Join;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -23,13 +23,10 @@ import java.util.stream.Stream;
  * truncated by a power failure, so it is bootstrapped again with a token. On any node, an embedded certificate is replaced with
  * the one that the kubelet rotates.
  */
-public final class RenewKubeletCertificate implements HostStep<RenewKubeletCertificate.Inputs>, ScriptStep {
+@Does("renew kubelet client certificate")
+@Uses({"kubelet/kubelet-says.sh", "pki/certificates.sh"})
+public final class RenewKubeletCertificate implements HostScript<RenewKubeletCertificate.Inputs> {
     public record Inputs(String discovery) {}
-
-    @Override
-    public String title() {
-        return "renew kubelet client certificate";
-    }
 
     @Override
     public boolean wanted(ClusterView view, HostView host) {
@@ -57,11 +54,6 @@ public final class RenewKubeletCertificate implements HostStep<RenewKubeletCerti
                         .timeoutSeconds(300)
                         .skippable()
                         .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("kubelet/kubelet-says.sh", "pki/certificates.sh");
     }
 
     @Override

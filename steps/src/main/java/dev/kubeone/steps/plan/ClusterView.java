@@ -58,10 +58,10 @@ public final class ClusterView {
         this.included = included;
         this.inspected = inspected;
         this.controlPlanes = Stream.concat(
-                        views(manifest().controlPlane().hosts(), Role.CONTROL_PLANE).stream(),
+                        views(manifest().controlPlane().hosts(), NodeRole.CONTROL_PLANE).stream(),
                         standIns().stream().filter(host -> included.test(host.name())))
                 .toList();
-        this.workers = views(manifest().staticWorkers().hosts(), Role.WORKER);
+        this.workers = views(manifest().staticWorkers().hosts(), NodeRole.WORKER);
     }
 
     /** A view of all hosts of the manifest. */
@@ -213,7 +213,7 @@ public final class ClusterView {
     /** Whether a control plane of the manifest is a node, even if this view excludes it. */
     public boolean hasOwnControlPlane() {
         return manifest().controlPlane().hosts().stream()
-                .anyMatch(host -> view(host, Role.CONTROL_PLANE).member());
+                .anyMatch(host -> view(host, NodeRole.CONTROL_PLANE).member());
     }
 
     /** Whether one of the {@link #servingHosts} is one of the {@link #standIns}. */
@@ -300,7 +300,7 @@ public final class ClusterView {
     /** Uses the Node through which the host was found, regardless of which machine now has that address. */
     private HostView leaving(HostConfig host) {
         var node = Objects.requireNonNull(node(host.hostname()), "a host that is being removed must have a node");
-        return view(host, node.controlPlane() ? Role.CONTROL_PLANE : Role.WORKER)
+        return view(host, node.controlPlane() ? NodeRole.CONTROL_PLANE : NodeRole.WORKER)
                 .with(node);
     }
 
@@ -362,14 +362,14 @@ public final class ClusterView {
         return manifest().versions().kubernetes();
     }
 
-    private List<HostView> views(List<HostConfig> hosts, Role role) {
+    private List<HostView> views(List<HostConfig> hosts, NodeRole role) {
         return hosts.stream()
                 .filter(host -> included.test(host.displayName()))
                 .map(host -> view(host, role))
                 .toList();
     }
 
-    private HostView view(HostConfig host, Role role) {
+    private HostView view(HostConfig host, NodeRole role) {
         var seen = facts.host(host.displayName()).orElseGet(() -> unobserved(host));
         var family = catalog.familyOf(seen.os().id()).orElse(null);
         var defaultName = DefaultNodeName.of(manifest().cloudProvider(), seen, facts.api());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record HostView(
         HostConfig config,
         HostFacts facts,
-        Role role,
+        NodeRole role,
         @Nullable OsFamily family,
         String defaultNodeName,
         @Nullable NodeFacts node) {
@@ -55,7 +55,7 @@ public record HostView(
     }
 
     public boolean controlPlane() {
-        return role == Role.CONTROL_PLANE;
+        return role == NodeRole.CONTROL_PLANE;
     }
 
     /** Whether the host has finished joining this cluster. */

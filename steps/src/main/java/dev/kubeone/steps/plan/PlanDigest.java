@@ -1,11 +1,11 @@
 package dev.kubeone.steps.plan;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.digest.Sha256;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.plan.Plan;
 import java.util.List;
 
@@ -20,16 +20,12 @@ public final class PlanDigest {
 
     /** Returns 12 hex digits, which is enough to distinguish plans and easy to read. */
     public static String of(Plan plan) {
-        try {
-            ObjectNode content = CANONICAL.valueToTree(plan);
-            content.remove(
-                    List.of("findings", "action", "next", "manifests", "record")); // these do not affect the steps
-            if (plan.quarantined().isEmpty()) {
-                content.remove("quarantined"); // matches plans of older versions
-            }
-            return Sha256.hex(CANONICAL.writeValueAsString(content)).substring(0, 12);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not compute the plan digest", e);
+
+        ObjectNode content = CANONICAL.valueToTree(plan);
+        content.remove(List.of("findings", "action", "next", "manifests", "record")); // these do not affect the steps
+        if (plan.quarantined().isEmpty()) {
+            content.remove("quarantined"); // matches plans of older versions
         }
+        return Sha256.hex(Json.text(CANONICAL, content)).substring(0, 12);
     }
 }

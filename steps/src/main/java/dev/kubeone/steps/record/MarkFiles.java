@@ -145,8 +145,7 @@ public final class MarkFiles {
             return Parallel.map(MOST_AT_ONCE, hosts, work);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(
-                    new Failure(FailureKind.RUNTIME, WHAT, "", "the worker is stopping", "retry"), e);
+            throw new OperatorException(FailureKind.RUNTIME, WHAT, "", "the worker is stopping", "retry", e);
         }
     }
 }

@@ -1,11 +1,11 @@
 package dev.kubeone.steps.record;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.digest.Sha256;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.secret.FreeValue;
@@ -40,14 +40,10 @@ public final class SharedDigest {
         }
         tree.withObject("/addons").remove("path");
         tree.withObject("/packageSources/bundle").remove(List.of("file", "packages"));
-        try {
-            var text = JSON.writeValueAsString(
-                    List.of(tree, files.sha256(), files.named().fields()));
-            return Sha256.hex(SecretRef.SEALED_IN_TEXT.matcher(text).replaceAll(SECRET))
-                    .substring(0, DIGITS);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not compute the manifest's digest", e);
-        }
+
+        var text = Json.text(JSON, List.of(tree, files.sha256(), files.named().fields()));
+        return Sha256.hex(SecretRef.SEALED_IN_TEXT.matcher(text).replaceAll(SECRET))
+                .substring(0, DIGITS);
     }
 
     /** Whether the cluster gets a value that the digest omits. */

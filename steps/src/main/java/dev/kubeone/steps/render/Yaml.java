@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.kubeone.model.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,11 +24,8 @@ public final class Yaml {
     public static String documents(List<Map<String, Object>> documents) {
         var text = new StringBuilder();
         for (var document : documents) {
-            try {
-                text.append(MAPPER.writeValueAsString(document));
-            } catch (JsonProcessingException e) {
-                throw new IllegalStateException("could not serialize YAML", e);
-            }
+
+            text.append(Json.text(MAPPER, document));
         }
         return text.toString();
     }

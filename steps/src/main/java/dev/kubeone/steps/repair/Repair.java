@@ -15,7 +15,6 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.step.Step;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -55,14 +54,12 @@ public final class Repair {
     }
 
     public static Phase repairNodes() {
-        var shared = List.<Step<?>>of(REMOVE_MEMBER, REMOVE_NODE);
-        return new Phase("repair the nodes", List.of(DRAIN, RESET), List.of(), (view, release, outline) -> {
-                    var repair = new Repair(view);
-                    repair.intact.ifPresent(on -> repair.outline(outline, on));
-                    return repair.after();
-                })
-                .using(FULL.steps())
-                .sharing(shared);
+        Phase phase = (view, release, outline) -> {
+            var repair = new Repair(view);
+            repair.intact.ifPresent(on -> repair.outline(outline, on));
+            return repair.after();
+        };
+        return phase.sharingSteps();
     }
 
     /** Returns the predicted view after the repair. */

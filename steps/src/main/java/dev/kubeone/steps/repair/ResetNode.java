@@ -1,24 +1,19 @@
 package dev.kubeone.steps.repair;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Returns a node's host to the state before its join. Unlike a reset of the host, it keeps packages, images and settings. */
-public final class ResetNode implements Step<ResetNode.Inputs>, ScriptStep {
+@Does("reset the node")
+@Uses({"kubelet/static-pods.sh", "pki/user-files.sh", "etcd/data/kept.sh"})
+public final class ResetNode implements ScriptStep<ResetNode.Inputs> {
 
     public record Inputs(String node) {}
-
-    @Override
-    public String title() {
-        return "reset the node";
-    }
 
     Optional<PlannedStep> planned(HostView host, String reason) {
         var kept = host.facts().cluster().etcdData() ? "; its etcd data is kept in /var/lib/etcd-kept" : "";
@@ -28,15 +23,5 @@ public final class ResetNode implements Step<ResetNode.Inputs>, ScriptStep {
                 .attempts(3)
                 .mayInterrupt()
                 .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("kubelet/static-pods.sh", "pki/user-files.sh", "etcd/data/kept.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.snapshots.SnapshotObjects;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import java.util.TreeSet;
 
 /** Compares the keys that etcd has now with a backup. */
 final class ChangedKeys {
-    private static final JsonMapper JSON = JsonMapper.builder().build();
     /** Resources that change constantly and that no operator misses. */
     private static final Set<String> TRANSIENT =
             Set.of("certificatesigningrequests", "events", "leases", "masterleases");
@@ -75,7 +74,7 @@ final class ChangedKeys {
 
     private static JsonNode parsed(String json) {
         try {
-            return JSON.readTree(json);
+            return Json.MAPPER.readTree(json);
         } catch (JsonProcessingException e) {
             throw new OperatorException(
                     FailureKind.ETCD, HostValues.WHAT, "", "etcd's response is not JSON", Problem.RETRY);

@@ -11,11 +11,12 @@ import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptReport;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -26,7 +27,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Restores the uploaded snapshot into a new data directory, and puts the backup's keys next to it. */
-public final class PrepareRestore implements Step<PrepareRestore.Inputs>, ScriptStep {
+@Does("restore the snapshot into a new directory")
+@Uses({"etcd/data/scratch.sh", "packages/pull.sh", "etcd/snapshot-tool.sh"})
+public final class PrepareRestore implements ScriptStep<PrepareRestore.Inputs> {
 
     /**
      * @param kubeadmConfig only for a host without a control plane, which also needs the CAs
@@ -46,11 +49,6 @@ public final class PrepareRestore implements Step<PrepareRestore.Inputs>, Script
 
     /** A member of the restored etcd cluster. */
     public record Member(HostView host, String name, String peerUrl) {}
-
-    @Override
-    public String title() {
-        return "restore the snapshot into a new directory";
-    }
 
     public Optional<PlannedStep> planned(ClusterView view, RestorePoint point, Member member, List<Member> all) {
         var backup = point.backup();
@@ -77,11 +75,6 @@ public final class PrepareRestore implements Step<PrepareRestore.Inputs>, Script
                 .timeoutSeconds(1800)
                 .attempts(3)
                 .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("etcd/data/scratch.sh", "packages/pull.sh", "etcd/snapshot-tool.sh");
     }
 
     @Override

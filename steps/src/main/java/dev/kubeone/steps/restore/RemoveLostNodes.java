@@ -7,13 +7,13 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.snapshots.SnapshotObjects;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptReport;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,15 +21,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Deletes the Nodes of lost hosts from the restored data, before the first new control plane starts. */
-public final class RemoveLostNodes implements Step<RemoveLostNodes.Inputs>, ScriptStep {
+@Does("delete the Nodes of lost hosts")
+@Uses({"etcd/etcd.sh", "etcd/data/scratch.sh", "etcd/data/alarms.sh"})
+public final class RemoveLostNodes implements ScriptStep<RemoveLostNodes.Inputs> {
 
     /** @param lost the Nodes to delete, separated by spaces; plans of earlier releases have only those that survive */
     public record Inputs(String work, String name, List<String> surviving, Optional<String> lost) {}
-
-    @Override
-    public String title() {
-        return "delete the Nodes of lost hosts";
-    }
 
     public Optional<PlannedStep> planned(ClusterView view, HostView host, RestorePoint point) {
         return Need.of(this, host, "only Nodes of machines and of the manifest's surviving hosts are kept")
@@ -44,11 +41,6 @@ public final class RemoveLostNodes implements Step<RemoveLostNodes.Inputs>, Scri
                 .timeoutSeconds(900)
                 .attempts(3)
                 .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("etcd/etcd.sh", "etcd/data/scratch.sh", "etcd/data/alarms.sh");
     }
 
     @Override

@@ -1,26 +1,27 @@
 package dev.kubeone.steps.restore;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.etcd.data.ExpectedData;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.snapshots.SnapshotObjects;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Deletes the pods of the nodes that {@link RemoveLostNodes} deleted, before new hosts reuse their names. */
-public final class RemoveLostPods implements Step<RemoveLostPods.Inputs>, ScriptStep {
+@Does("delete the pods of lost hosts")
+@Uses({
+    "etcd/etcd.sh",
+    "etcd/data/stop.sh",
+    "etcd/data/expected.sh",
+    "kubelet/static-pods.sh",
+    "kubernetes/config-maps.sh"
+})
+public final class RemoveLostPods implements ScriptStep<RemoveLostPods.Inputs> {
 
     public record Inputs(String work, long generation, ExpectedData expected, Optional<String> kubeProxy) {}
-
-    @Override
-    public String title() {
-        return "delete the pods of lost hosts";
-    }
 
     public Optional<PlannedStep> planned(HostView host, RestorePoint point, ExpectedData expected) {
         var replacement = point.replacement();
@@ -32,21 +33,5 @@ public final class RemoveLostPods implements Step<RemoveLostPods.Inputs>, Script
                         point.objects().map(SnapshotObjects::kubeProxy)))
                 .timeoutSeconds(900)
                 .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with(
-                        "etcd/etcd.sh",
-                        "etcd/data/stop.sh",
-                        "etcd/data/expected.sh",
-                        "kubelet/static-pods.sh",
-                        "kubernetes/config-maps.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

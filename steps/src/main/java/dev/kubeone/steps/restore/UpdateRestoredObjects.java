@@ -1,26 +1,21 @@
 package dev.kubeone.steps.restore;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.endpoint.PreviousEndpoints;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 
 /** Gives the restored objects the current API endpoint, and deletes the Nodes that were removed after the backup. */
-public final class UpdateRestoredObjects implements Step<UpdateRestoredObjects.Inputs>, ScriptStep {
+@Does("update the restored endpoint and Nodes")
+@Uses("kubernetes/config-maps.sh")
+public final class UpdateRestoredObjects implements ScriptStep<UpdateRestoredObjects.Inputs> {
     public record Inputs(String endpoint, List<String> removedNodes) {}
-
-    @Override
-    public String title() {
-        return "update the restored endpoint and Nodes";
-    }
 
     public Optional<PlannedStep> planned(ClusterView view, HostView host, List<String> removedNodes) {
         // A restore does not move the hosts to the manifest's endpoint.
@@ -36,15 +31,5 @@ public final class UpdateRestoredObjects implements Step<UpdateRestoredObjects.I
                 .timeoutSeconds(900)
                 .skippable()
                 .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("kubernetes/config-maps.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

@@ -8,6 +8,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.etcd.data.Replacement;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptReport;
 import dev.kubeone.steps.step.Step;
@@ -17,16 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Streams the snapshot of a backup from the store to a control plane, which verifies its digest. */
+@Does("upload the snapshot")
 public final class UploadSnapshot implements Step<UploadSnapshot.Inputs> {
 
     private static final Duration LIMIT = Duration.ofHours(1);
 
     public record Inputs(String backup, String work) {}
-
-    @Override
-    public String title() {
-        return "upload the snapshot";
-    }
 
     public Optional<PlannedStep> planned(HostView host, Backup backup, Replacement replacement) {
         return Need.of(this, host, "from backup " + backup.name())

@@ -4,10 +4,10 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
@@ -16,22 +16,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Parks a rotation while objects in the cluster depend on the credential that its next step stops using. */
+@Does(value = "check what depends on the credential", gate = true)
 public final class CheckDependents implements Step<CheckDependents.Inputs> {
     /** Kubernetes clients read their token file again after a minute. */
     private static final Duration TOKEN_CACHE = Duration.ofSeconds(75);
 
     /** @param forced whether dependents are only reported */
     public record Inputs(Dependents.Before step, List<String> nodes, boolean forced) {}
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
-
-    @Override
-    public String title() {
-        return "check what depends on the credential";
-    }
 
     public Optional<PlannedStep> planned(ClusterView view, Dependents.Before step, boolean forced) {
         return Need.of(this, "the next steps would lock it out")
@@ -46,7 +37,7 @@ public final class CheckDependents implements Step<CheckDependents.Inputs> {
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
         if (inputs.step() == Dependents.Before.KEY_REMOVAL) {
-            var signer = Signer.read(context);
+            var signer = CredentialFacts.read(context);
             var time = context.progress().time();
             var until = time.now()
                     .plus(Duration.between(signer.now(), signer.published().plus(TOKEN_CACHE)));

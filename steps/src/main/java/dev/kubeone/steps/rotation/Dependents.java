@@ -46,10 +46,11 @@ public record Dependents(Optional<Problem> problem) {
             Before step,
             List<String> hosts,
             boolean restarts) {
-        return of(Signer.read(sessions, controlPlanes), users, step, hosts, restarts);
+        return of(CredentialFacts.read(sessions, controlPlanes), users, step, hosts, restarts);
     }
 
-    static Dependents of(Signer signer, CredentialUsers users, Before step, List<String> hosts, boolean restarts) {
+    static Dependents of(
+            CredentialFacts signer, CredentialUsers users, Before step, List<String> hosts, boolean restarts) {
         return switch (step) {
             case CA_SWITCH ->
                 found(
@@ -83,14 +84,14 @@ public record Dependents(Optional<Problem> problem) {
         };
     }
 
-    private static Stream<String> oldNodes(Signer signer, CredentialUsers users, List<String> hosts) {
+    private static Stream<String> oldNodes(CredentialFacts signer, CredentialUsers users, List<String> hosts) {
         return users.nodes().entrySet().stream()
                 .filter(node ->
                         !hosts.contains(node.getKey()) && node.getValue().isBefore(signer.published()))
                 .map(node -> "Node " + node.getKey());
     }
 
-    private static boolean mayHaveOldToken(TokenPod pod, Signer signer) {
+    private static boolean mayHaveOldToken(TokenPod pod, CredentialFacts signer) {
         var age = pod.tokenLife().compareTo(LONGEST_TOKEN_AGE) < 0 ? pod.tokenLife() : LONGEST_TOKEN_AGE;
         return pod.created().isBefore(signer.published())
                 && signer.now().isBefore(signer.published().plus(age));

@@ -6,26 +6,23 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Gives a kubelet the CAs of the control planes, and certificates from the one that signs. */
-public final class FollowCa implements Step<FollowCa.Inputs>, ScriptStep {
+@Does("update the kubelet's CAs and certificates")
+@Uses({"pki/bundle.sh", "kubelet/kubelet-says.sh", "kubelet/respawn.sh", "pki/user-pods.sh"})
+public final class FollowCa implements ScriptStep<FollowCa.Inputs> {
     private static final String CA_DATA = "CA_DATA";
 
     public record Inputs(String node) {}
-
-    @Override
-    public String title() {
-        return "update the kubelet's CAs and certificates";
-    }
 
     public Optional<PlannedStep> planned(HostView host) {
         return Need.of(this, host, "the kubelet restarts if they differ from the control planes' CAs")
@@ -38,12 +35,6 @@ public final class FollowCa implements Step<FollowCa.Inputs>, ScriptStep {
     @Override
     public Set<String> secrets() {
         return Set.of(CA_DATA);
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with("pki/bundle.sh", "kubelet/kubelet-says.sh", "kubelet/respawn.sh", "pki/user-pods.sh");
     }
 
     @Override

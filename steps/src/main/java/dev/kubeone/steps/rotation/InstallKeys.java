@@ -1,22 +1,34 @@
 package dev.kubeone.steps.rotation;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.pki.Credential;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Makes one control plane use a set of the rotation's files. Every host accepts what the previous and the next set sign. */
-public final class InstallKeys implements Step<InstallKeys.Inputs>, ScriptStep {
+@Does("install the keys of a rotation")
+@Uses({
+    "rotation/rotation.sh",
+    "pki/bundle.sh",
+    "pki/certificates.sh",
+    "controlplane/health.sh",
+    "kubelet/static-pods.sh",
+    "etcd/etcd.sh",
+    "etcd/leadership.sh",
+    "kubelet/respawn.sh",
+    "pki/user-pods.sh",
+    "controlplane/heartbeats.sh",
+    "controlplane/restart.sh"
+})
+public final class InstallKeys implements ScriptStep<InstallKeys.Inputs> {
     /**
      * A controller manager that survives the restarts of its API server has stale caches, and marks healthy nodes as not
      * Ready. It is therefore restarted too.
@@ -24,11 +36,6 @@ public final class InstallKeys implements Step<InstallKeys.Inputs>, ScriptStep {
     private static final List<String> ALWAYS = List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
     public record Inputs(String keySet, List<String> components, String kubeadmConfig) {}
-
-    @Override
-    public String title() {
-        return "install the keys of a rotation";
-    }
 
     /** @param trustChanges false if only the credential that signs changes */
     public Optional<PlannedStep> planned(
@@ -44,27 +51,5 @@ public final class InstallKeys implements Step<InstallKeys.Inputs>, ScriptStep {
                 .attempts(3)
                 .mayInterrupt()
                 .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass())
-                .with(
-                        "rotation/rotation.sh",
-                        "pki/bundle.sh",
-                        "pki/certificates.sh",
-                        "controlplane/health.sh",
-                        "kubelet/static-pods.sh",
-                        "etcd/etcd.sh",
-                        "etcd/leadership.sh",
-                        "kubelet/respawn.sh",
-                        "pki/user-pods.sh",
-                        "controlplane/heartbeats.sh",
-                        "controlplane/restart.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

@@ -9,26 +9,23 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Generates the new credential on one control plane, and copies it to the others through the worker's memory. */
-public final class PrepareRotation implements Step<PrepareRotation.Inputs>, ScriptStep {
+@Does("prepare the new credential")
+@Uses({"rotation/rotation.sh", "encryption/encryption.sh"})
+public final class PrepareRotation implements ScriptStep<PrepareRotation.Inputs> {
     private static final String ARCHIVE = "ROTATION_ARCHIVE";
 
     public record Inputs(String credential, String kubeadmConfig) {}
-
-    @Override
-    public String title() {
-        return "prepare the new credential";
-    }
 
     /** Control planes must run this step one at a time. */
     public Optional<PlannedStep> planned(ClusterView view, HostView host, Credential credential) {
@@ -47,11 +44,6 @@ public final class PrepareRotation implements Step<PrepareRotation.Inputs>, Scri
                 EncryptionKeys.SWITCHED,
                 EncryptionKeys.OLD_PREFIX,
                 EncryptionKeys.NEW_KEY);
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("rotation/rotation.sh", "encryption/encryption.sh");
     }
 
     @Override

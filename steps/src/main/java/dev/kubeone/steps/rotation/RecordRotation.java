@@ -1,27 +1,22 @@
 package dev.kubeone.steps.rotation;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.pki.Credential;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Records the progress of a rotation on a control plane, where any Temporal server can find it. */
-public final class RecordRotation implements Step<RecordRotation.Inputs>, ScriptStep {
+@Does("record the progress of the rotation")
+@Uses("rotation/rotation.sh")
+public final class RecordRotation implements ScriptStep<RecordRotation.Inputs> {
     public static final String PUBLISHED = "published";
     public static final String FINISHED = "finished";
 
     public record Inputs(String credential, String progress) {}
-
-    @Override
-    public String title() {
-        return "record the progress of the rotation";
-    }
 
     /** @param progress a state's word, {@link #PUBLISHED} or {@link #FINISHED} */
     public Optional<PlannedStep> planned(HostView host, Credential credential, String progress) {
@@ -31,15 +26,5 @@ public final class RecordRotation implements Step<RecordRotation.Inputs>, Script
                 .after(progress)
                 .timeoutSeconds(60)
                 .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("rotation/rotation.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

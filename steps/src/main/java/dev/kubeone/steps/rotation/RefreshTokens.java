@@ -4,25 +4,22 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Makes a kubelet replace the service account tokens of its pods, which would otherwise take up to a day. */
-public final class RefreshTokens implements Step<RefreshTokens.Inputs>, ScriptStep {
+@Does("refresh the tokens of pods")
+@Uses({"pki/certificates.sh", "kubelet/kubelet-says.sh"})
+public final class RefreshTokens implements ScriptStep<RefreshTokens.Inputs> {
     private static final String TOKEN_KEY = "TOKEN_KEY";
 
     public record Inputs() {}
-
-    @Override
-    public String title() {
-        return "refresh the tokens of pods";
-    }
 
     public Optional<PlannedStep> planned(HostView host) {
         return Need.of(this, host, "restarts the kubelet, but no pod")
@@ -40,15 +37,10 @@ public final class RefreshTokens implements Step<RefreshTokens.Inputs>, ScriptSt
     }
 
     @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("pki/certificates.sh", "kubelet/kubelet-says.sh");
-    }
-
-    @Override
     public StepResult run(StepContext context, Inputs inputs) {
         return context.runJob(
                 script(""),
                 inputs,
-                () -> Map.of(TOKEN_KEY, new Secret(Signer.read(context).tokenKey())));
+                () -> Map.of(TOKEN_KEY, new Secret(CredentialFacts.read(context).tokenKey())));
     }
 }

@@ -4,6 +4,7 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubernetes.CredentialUsers.TokenPod;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
@@ -17,16 +18,12 @@ import java.util.stream.Collectors;
 
 /** Restarts the workloads whose pods use the API and are older than the published credential. Clients read CAs only once. The
  * pod network, kube-proxy and DNS must not restart together, so workloads take turns. */
+@Does("restart workloads")
 public final class RestartWorkloads implements Step<RestartWorkloads.Inputs> {
     private static final List<String> SYSTEM = List.of("kube-system", "kube-flannel");
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     public record Inputs(boolean allNamespaces) {}
-
-    @Override
-    public String title() {
-        return "restart workloads";
-    }
 
     public Optional<PlannedStep> planned(boolean allNamespaces) {
         return Need.of(this, "their pods may have read the previous credential at startup")
@@ -44,7 +41,7 @@ public final class RestartWorkloads implements Step<RestartWorkloads.Inputs> {
 
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
-        var published = Signer.read(context).published();
+        var published = CredentialFacts.read(context).published();
         Map<String, TokenPod> workloads;
         try (var api = context.api()) {
             workloads = api.credentialUsers().pods().stream()

@@ -11,18 +11,19 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.secrets.RegistryCredentials;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.InputFamily;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Installs and configures containerd, including its registries. */
-public final class InstallContainerd implements HostStep<InstallContainerd.Inputs>, ScriptStep {
+@Does("install and configure containerd")
+public final class InstallContainerd implements HostScript<InstallContainerd.Inputs> {
     /**
      * @param registries the registry names
      * @param registry the configuration of each registry, in the same order
@@ -38,12 +39,8 @@ public final class InstallContainerd implements HostStep<InstallContainerd.Input
             InputFamily registry,
             InputFamily registryAuth,
             Optional<List<String>> unpackaged,
-            Optional<Boolean> replacesRuntime) {}
-
-    @Override
-    public String title() {
-        return "install and configure containerd";
-    }
+            Optional<Boolean> replacesRuntime)
+            implements OfFamily {}
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

@@ -2,13 +2,12 @@ package dev.kubeone.steps.secrets;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
 import dev.kubeone.model.components.WantedComponents;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.plan.Difference;
@@ -33,8 +32,6 @@ public final class CloudCredentials {
 
     public static final String CLOUD_CONFIG = "CLOUD_CONFIG";
     private static final String NAMESPACE = "kube-system";
-
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private CloudCredentials() {}
 
@@ -91,12 +88,12 @@ public final class CloudCredentials {
     /** API errors may quote the request. */
     public static OperatorException withoutValues(OperatorException e) {
         var failure = e.failure();
-        return new OperatorException(new Failure(
+        return new OperatorException(
                 failure.kind(),
                 "write the cloud provider credentials",
                 failure.where(),
                 "the API server did not accept the Secrets in kube-system",
-                "check that it is available and that its admission plugins allow writing Secrets, then retry"));
+                "check that it is available and that its admission plugins allow writing Secrets, then retry");
     }
 
     /** Resolves a reference to credentials by name. An empty reference yields none. */
@@ -105,7 +102,8 @@ public final class CloudCredentials {
             return Map.of();
         }
         try {
-            return JSON.readValue(secrets.resolve(reference).reveal(), new TypeReference<TreeMap<String, String>>() {});
+            return Json.MAPPER.readValue(
+                    secrets.resolve(reference).reveal(), new TypeReference<TreeMap<String, String>>() {});
         } catch (JsonProcessingException unreadable) {
             // The exception message would quote the secret.
             throw new OperatorException(

@@ -3,11 +3,11 @@ package dev.kubeone.steps.secrets;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.ContainerdRegistry;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.FileBundle;
@@ -25,8 +25,6 @@ import java.util.TreeMap;
 public final class MachineCredentials {
     /** The key in the applied record. */
     public static final String ADDON = "machine-credentials";
-
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private MachineCredentials() {}
 
@@ -78,7 +76,8 @@ public final class MachineCredentials {
     private static Map<String, String> texts(String json) {
         try {
             var texts = new TreeMap<String, String>();
-            JSON.readValue(json, new TypeReference<TreeMap<String, JsonNode>>() {})
+            Json.MAPPER
+                    .readValue(json, new TypeReference<TreeMap<String, JsonNode>>() {})
                     .forEach((name, value) -> texts.put(name, value.isTextual() ? value.asText() : value.toString()));
             return texts;
         } catch (JsonProcessingException unreadable) {

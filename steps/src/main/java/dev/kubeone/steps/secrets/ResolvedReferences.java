@@ -123,12 +123,8 @@ public final class ResolvedReferences {
     public OperatorException redacted(OperatorException e) {
         var failure = e.failure();
         return occurIn(failure.why())
-                ? new OperatorException(new Failure(
-                        failure.kind(),
-                        failure.what(),
-                        failure.where(),
-                        redactor.redact(failure.why()),
-                        failure.next()))
+                ? new OperatorException(
+                        failure.kind(), failure.what(), failure.where(), redactor.redact(failure.why()), failure.next())
                 : e;
     }
 }

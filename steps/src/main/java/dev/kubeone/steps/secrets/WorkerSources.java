@@ -4,7 +4,6 @@ import dev.kubeone.catalog.limits.InputLimit;
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -138,7 +137,6 @@ public final class WorkerSources {
     }
 
     private static OperatorException failure(SecretRef reference, String why, String next, @Nullable Exception cause) {
-        return new OperatorException(
-                new Failure(FailureKind.CREDENTIALS, "resolve " + reference.text(), "", why, next), cause);
+        return new OperatorException(FailureKind.CREDENTIALS, "resolve " + reference.text(), "", why, next, cause);
     }
 }

@@ -4,7 +4,6 @@ import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.workloads.AwaitSystemWorkloads;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -22,7 +21,7 @@ public final class AfterOutage {
 
     /** @param outage why a run that observed this view waits in any case, as after replacing a node or the cluster's data */
     public static Phase awaitWorkloads(Function<ClusterView, Optional<String>> outage) {
-        return Phase.of("wait for the system workloads", List.of(WORKLOADS), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var lane = outline.stage("Wait for the system workloads").lane("cluster");
             var why = outage.apply(outline.observed());
             if (why.isPresent()) {

@@ -22,7 +22,7 @@ public final class ComponentChecks {
 
     /** Checks what the run deploys. A component that it does not touch does not fail the run. */
     public static Phase checkDeployed() {
-        return Phase.of("check the deployed components", List.of(READINESS, POLICY), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var joined = new LeavingHosts(view)
                     .joinedBeforeRemovals().stream().map(HostView::name).toList();
             var network = CheckNetworkPolicy.enforcer(view);

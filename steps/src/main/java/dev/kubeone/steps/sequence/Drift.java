@@ -9,7 +9,7 @@ import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.drain.Drained;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.HostPhase;
-import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.index.FeatureIndex;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
@@ -47,34 +47,30 @@ public final class Drift {
 
     /** Makes the following phases repair every kind of drift, whatever the request selects. */
     public static Phase fixEveryKind() {
-        return Phase.viewing("fix every kind of drift", ClusterView::fixingAll);
+        return Phase.viewing(ClusterView::fixingAll);
     }
 
     /** @param upgrades whether a run that observed this view first upgrades the control planes, with a gate after each */
     public static Phase configureNodes(Predicate<ClusterView> upgrades) {
-        return Phase.of(
-                        "configure the nodes",
-                        List.of(GATE),
-                        (view, outline) -> new Drift(view, outline, upgrades.test(outline.observed())).hosts())
-                .using(Drained.STEPS)
-                .sharing(Features.steps())
+        return Phase.of((view, outline) -> new Drift(view, outline, upgrades.test(outline.observed())).hosts())
+                .sharingSteps()
                 .onNodes();
     }
 
     /** Follows the joins, because it needs all members. Stand-ins would restart theirs only to leave. */
     public static Phase protectEtcd() {
-        return Phase.of("protect the etcd members", List.of(GATE), (view, outline) -> {
+        return Phase.of((view, outline) -> {
                     var joined = view.without(new LeavingHosts(view).successors());
                     new Drift(joined, outline, false).allControlPlanes(HostPhase.AFTER_JOINS, "Protect etcd members");
                 })
-                .sharing(Features.onHosts(HostPhase.AFTER_JOINS))
+                .sharingSteps()
                 .when(view -> view.toInitialise().isEmpty() && view.standIns().isEmpty());
     }
 
     /** A new cluster gets its addons while its hosts join. */
     public static Phase reconcileAddons() {
-        return Phase.of("reconcile the addons", List.of(), (view, outline) -> new Drift(view, outline, false).cluster())
-                .sharing(Features.onCluster())
+        return Phase.of((view, outline) -> new Drift(view, outline, false).cluster())
+                .sharingSteps()
                 .onNodes()
                 .when(view ->
                         view.toInitialise().isEmpty() && view.facts().api().reachable());
@@ -161,7 +157,7 @@ public final class Drift {
 
     private void cluster() {
         var lane = outline.stage("Reconcile addons").lane("addons");
-        Features.ALL.forEach(feature -> feature.onCluster().forEach(step -> cluster(lane, feature.drift(), step)));
+        FeatureIndex.ALL.forEach(feature -> feature.onCluster().forEach(step -> cluster(lane, feature.drift(), step)));
     }
 
     private void cluster(OutlineBuilder.LaneBuilder lane, DriftKind kind, ClusterStep<?> step) {
@@ -204,7 +200,7 @@ public final class Drift {
     }
 
     private static List<Placed> placed(HostPhase phase) {
-        return Features.ALL.stream()
+        return FeatureIndex.ALL.stream()
                 .flatMap(feature -> feature.onHosts().stream()
                         .filter(on -> on.phase() == phase)
                         .map(on -> new Placed(feature, on.step())))

@@ -10,14 +10,12 @@ import dev.kubeone.steps.endpoint.PublishEndpoint;
 import dev.kubeone.steps.endpoint.RecordEndpoint;
 import dev.kubeone.steps.endpoint.SameEndpoint;
 import dev.kubeone.steps.machines.ReplaceMachines;
-import dev.kubeone.steps.machines.RollOutMachines;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.os.PrepareOs;
 import dev.kubeone.steps.pki.RenewCertificates;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.step.Step;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -47,13 +45,12 @@ public final class EndpointChange {
     }
 
     public static Phase changeEndpoint() {
-        return Phase.group("change the API endpoint", extendCertificates(), prepareEndpoint(), moveNodes())
-                .when(EndpointChange::due);
+        return Phase.group(extendCertificates(), prepareEndpoint(), moveNodes()).when(EndpointChange::due);
     }
 
     private static Phase extendCertificates() {
         var renew = new RenewCertificates();
-        return Phase.of("add the endpoint to the certificates", List.of(renew), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var lane = outline.stage("Add the new API endpoint to the certificates")
                     .lane("control planes, one by one");
             var kept = PreviousEndpoints.of(view).stream()
@@ -68,7 +65,7 @@ public final class EndpointChange {
         var os = new PrepareOs();
         var balancer = new ConfigureBalancer();
         var check = new CheckEndpoint();
-        return Phase.of("prepare and check the endpoint", List.of(os, balancer, check), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var stage = outline.stage("Prepare the new API endpoint");
             for (var host : nodes(view)) {
                 stage.lane(host.name())
@@ -84,8 +81,7 @@ public final class EndpointChange {
         var publish = new PublishEndpoint();
         var machines = new ReplaceMachines();
         var record = new RecordEndpoint();
-        var steps = List.<Step<?>>of(move, publish, machines, new RollOutMachines(), record);
-        return Phase.of("move the nodes to the endpoint", steps, (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var previous = PreviousEndpoints.of(view);
             var first = view.firstControlPlane().orElseThrow();
             var lane = outline.stage("Move to the new API endpoint").lane("one by one");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.model.json.Json;
 import dev.kubeone.steps.plan.ClusterView;
 import java.util.Collection;
 import java.util.List;
@@ -50,11 +51,8 @@ public final class FindingTimes {
 
     /** Returns the entries that store the records, or none if there are no records. */
     public static Map<String, String> data(Map<String, FindingRecord> records) {
-        try {
-            return records.isEmpty() ? Map.of() : Map.of(KEY, JSON.writeValueAsString(new TreeMap<>(records)));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not serialize finding records", e);
-        }
+
+        return records.isEmpty() ? Map.of() : Map.of(KEY, Json.text(JSON, new TreeMap<>(records)));
     }
 
     /** Whether an entry stores findings. */

@@ -5,7 +5,7 @@ import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
-import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.index.FeatureIndex;
 import dev.kubeone.steps.machines.MachineScope;
 import dev.kubeone.steps.machines.RemoveMachines;
 import dev.kubeone.steps.machines.WantedMachines;
@@ -31,10 +31,7 @@ public final class MachineStages {
     }
 
     public static Phase rollOutMachines() {
-        return Phase.of(
-                        "roll out the machines",
-                        Features.onMachines(),
-                        (view, outline) -> new MachineStages(view, outline).outline())
+        return Phase.of((view, outline) -> new MachineStages(view, outline).outline())
                 .when(view ->
                         view.toInitialise().isPresent() || view.facts().api().reachable());
     }
@@ -53,12 +50,12 @@ public final class MachineStages {
 
     /** Groups the steps by subject, in manifest order. */
     private Map<Subject, List<PlannedStep>> steps() {
-        for (var step : Features.onMachines()) {
+        for (var step : FeatureIndex.onMachines()) {
             if (step.wanted(view) && step.all(view).isEmpty()) {
                 outline.kept(PlannedStep.CLUSTER, step.title());
             }
         }
-        return Features.onMachines().stream()
+        return FeatureIndex.onMachines().stream()
                 .flatMap(step -> step.all(view).stream())
                 .collect(Collectors.groupingBy(PlannedStep::subject, LinkedHashMap::new, Collectors.toList()));
     }

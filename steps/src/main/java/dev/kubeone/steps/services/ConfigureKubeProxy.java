@@ -7,6 +7,7 @@ import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.kubeadm.KubeProxyDocument;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * Applies the manifest's kube-proxy settings to an existing cluster. In a new cluster, kubeadm applies them. Users edit the
  * same configuration, so the applied record says which fields came from the manifest.
  */
+@Does("configure kube-proxy")
 public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.Inputs> {
     /** The name under which its differences are reported, and its key in the applied record. */
     public static final String NAME = "kube-proxy";
@@ -30,11 +32,6 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
      * @param fields the new record; absent if the manifest has none, and in plans of earlier releases
      */
     public record Inputs(Map<String, Object> configuration, Optional<List<String>> removed, Optional<String> fields) {}
-
-    @Override
-    public String title() {
-        return "configure kube-proxy";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

@@ -2,6 +2,7 @@ package dev.kubeone.steps.step;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.model.json.Json;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -100,11 +101,8 @@ record InputVariable(String name, Type type) {
     }
 
     private static String json(Object value) {
-        try {
-            return JSON.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("could not serialize a step input", e);
-        }
+
+        return Json.text(JSON, value);
     }
 
     private static Object fromJson(String text, Type type) {

@@ -138,6 +138,7 @@ public final class Need<I extends Record> {
 
     public Optional<PlannedStep> planned() {
         return Optional.of(PlannedStepBuilder.builder()
+                .after(List.of())
                 .id(host + "/" + step.name() + after)
                 .name(step.name())
                 .host(host)

@@ -1,6 +1,5 @@
 package dev.kubeone.steps.step;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.util.ArrayList;
@@ -54,8 +53,7 @@ public final class Reads implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new OperatorException(
-                    new Failure(FailureKind.KUBERNETES_API, "observe the cluster", "", "it was interrupted", "retry"),
-                    e);
+                    FailureKind.KUBERNETES_API, "observe the cluster", "", "it was interrupted", "retry", e);
         }
     }
 

@@ -1,17 +1,31 @@
 package dev.kubeone.steps.step;
 
+import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.steps.scripts.Script;
 import java.util.Set;
 
 /**
  * A step that runs a script on its host. For every step and variant, the variables that the script reads are checked
  * against its inputs before it runs on any host.
+ *
+ * @param <I> its inputs, which are the variables of the script
  */
-public interface ScriptStep {
+public interface ScriptStep<I extends Record> extends Step<I> {
+    /** Inputs that select the script of an OS family, which runs before the one for all hosts. */
+    interface OfFamily {
+        String family();
+    }
+
+    @Override
+    default StepResult run(StepContext context, I inputs) {
+        return context.runJob(script(inputs instanceof OfFamily host ? host.family() : ""), inputs);
+    }
 
     /** @param variant an OS family or installation method; ignored by steps with a single script */
     default Script script(String variant) {
-        return Script.of(getClass());
+        var own = OfFamily.class.isAssignableFrom(inputType()) ? Script.of(getClass(), variant) : Script.of(getClass());
+        var uses = getClass().getAnnotation(Uses.class);
+        return uses == null ? own : own.with(uses.value());
     }
 
     /**
@@ -19,16 +33,11 @@ public interface ScriptStep {
      * are known only at run time.
      */
     default Class<? extends Record> environment() {
-        return ((Step<?>) this).inputType();
+        return inputType();
     }
 
     /** Returns the names of the secrets that the script may also receive. */
     default Set<String> secrets() {
         return Set.of();
-    }
-
-    /** Whether the script is read-only, so that a cancellation does not need to wait for it. */
-    default boolean readOnly() {
-        return false;
     }
 }

@@ -3,6 +3,7 @@ package dev.kubeone.steps.step;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.StepKind;
 import java.lang.reflect.ParameterizedType;
+import java.util.Objects;
 
 /**
  * A retryable unit of work.
@@ -24,28 +25,22 @@ public interface Step<I extends Record> {
         return getClass().getSimpleName();
     }
 
-    /** The title that plans show: a verb phrase. */
-    String title();
+    default Does does() {
+        return Objects.requireNonNull(getClass().getAnnotation(Does.class), () -> name() + " lacks @Does");
+    }
 
-    /** The type argument of the class's first interface: this one, {@link HostStep} or {@link ClusterStep}. */
+    default String title() {
+        return does().value();
+    }
+
+    /** The type argument of the class's first interface, which is this one or extends it. */
     @SuppressWarnings("unchecked") // that argument is I
     default Class<I> inputType() {
         return (Class<I>) ((ParameterizedType) getClass().getGenericInterfaces()[0]).getActualTypeArguments()[0];
     }
 
-    /** Whether the step makes changes, or is a gate that blocks later steps. */
     default StepKind kind() {
-        return StepKind.WORK;
-    }
-
-    /** Whether the step can succeed only while its host runs pods. It then stops waiting once that is impossible. */
-    default boolean needsNode() {
-        return false;
-    }
-
-    /** Whether the step makes its host a node, whose services are not expected to run before it ends. */
-    default boolean startsNode() {
-        return false;
+        return does().gate() ? StepKind.GATE : StepKind.WORK;
     }
 
     /**

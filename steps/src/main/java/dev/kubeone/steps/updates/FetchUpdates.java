@@ -1,27 +1,21 @@
 package dev.kubeone.steps.updates;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
 /** Downloads the updates of a host before any node is drained. Its differences are the list of packages in the plan. */
-public final class FetchUpdates implements HostStep<FetchUpdates.Inputs>, ScriptStep {
+@Does("download updates")
+public final class FetchUpdates implements HostScript<FetchUpdates.Inputs> {
 
     /** @param updates NAME=VERSION */
     public record Inputs(List<String> updates) {}
-
-    @Override
-    public String title() {
-        return "download updates";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -39,10 +33,5 @@ public final class FetchUpdates implements HostStep<FetchUpdates.Inputs>, Script
     @Override
     public Script script(String variant) {
         return Script.of(getClass()).knowing("updates").with("updates/planned.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

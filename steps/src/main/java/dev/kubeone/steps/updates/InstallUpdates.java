@@ -1,28 +1,22 @@
 package dev.kubeone.steps.updates;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
 
 /** Installs exactly the updates that the plan lists for a host. */
-public final class InstallUpdates implements HostStep<InstallUpdates.Inputs>, ScriptStep {
+@Does("install updates")
+public final class InstallUpdates implements HostScript<InstallUpdates.Inputs> {
 
     /** @param updates NAME=VERSION */
     public record Inputs(List<String> updates) {}
-
-    @Override
-    public String title() {
-        return "install updates";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -45,10 +39,5 @@ public final class InstallUpdates implements HostStep<InstallUpdates.Inputs>, Sc
                         "updates/reboot-required.sh",
                         "updates/boot-files.sh",
                         "runtime/version.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

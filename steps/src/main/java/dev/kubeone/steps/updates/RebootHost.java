@@ -10,9 +10,9 @@ import dev.kubeone.steps.hosts.HostFailures;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
 import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reboots a host and waits for it. The host records its boot ID first, so that no retry reboots it a second time. */
-public final class RebootHost implements Step<RebootHost.Inputs>, ScriptStep {
+@Does("reboot the host")
+public final class RebootHost implements ScriptStep<RebootHost.Inputs> {
     /** For the handover, and the script's own limit on the shutdown. */
     private static final int SHUTDOWN_SECONDS = 900;
 
@@ -35,11 +36,6 @@ public final class RebootHost implements Step<RebootHost.Inputs>, ScriptStep {
     /** @param returnMinutes how long the host may be away */
     public record Inputs(
             String request, boolean ifRequired, boolean controlPlane, int endpointPort, int returnMinutes) {}
-
-    @Override
-    public String title() {
-        return "reboot the host";
-    }
 
     /** @param ifRequired whether the host decides when the step runs, after its updates are installed */
     public Optional<PlannedStep> planned(

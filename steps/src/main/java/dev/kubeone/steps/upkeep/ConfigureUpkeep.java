@@ -5,24 +5,21 @@ import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Installs or updates the upkeep timer on a control plane. It interrupts nothing. */
-public final class ConfigureUpkeep implements HostStep<ConfigureUpkeep.Inputs>, ScriptStep {
+@Does("configure the upkeep timer")
+@Uses("upkeep/timer.sh")
+public final class ConfigureUpkeep implements HostScript<ConfigureUpkeep.Inputs> {
     public record Inputs() {}
-
-    @Override
-    public String title() {
-        return "configure the upkeep timer";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -42,11 +39,6 @@ public final class ConfigureUpkeep implements HostStep<ConfigureUpkeep.Inputs>, 
                         Stream.of(Difference.because("control-plane-upkeep.timer is not active, or not enabled"))
                                 .filter(any -> UpkeepCheck.UPKEEP.of(host).stopped()))
                 .toList();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("upkeep/timer.sh");
     }
 
     @Override

@@ -11,7 +11,7 @@ public final class NoDowngrade implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         var target = KubernetesVersion.parse(view.version()).orElseThrow();
-        return Component.of(view).stream()
+        return RunningComponent.of(view).stream()
                 .filter(component -> component.version().compareTo(target) > 0)
                 .map(component -> blocker(
                         component.where(),

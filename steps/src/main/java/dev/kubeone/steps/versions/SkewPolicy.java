@@ -23,16 +23,16 @@ public final class SkewPolicy implements Guard {
 
     @Override
     public List<Blocker> blockers(ClusterView view) {
-        var apiServers = Component.apiServers(view);
+        var apiServers = RunningComponent.apiServers(view);
         if (apiServers.isEmpty()) {
             return List.of();
         }
         var blockers = new ArrayList<Blocker>();
         var oldest = apiServers.stream()
-                .min(Comparator.comparing(Component::version))
+                .min(Comparator.comparing(RunningComponent::version))
                 .orElseThrow();
         var newest = apiServers.stream()
-                .max(Comparator.comparing(Component::version))
+                .max(Comparator.comparing(RunningComponent::version))
                 .orElseThrow();
         if (newest.version().minorsAheadOf(oldest.version()) > MOST_BETWEEN_API_SERVERS) {
             blockers.add(blocker(
@@ -40,8 +40,8 @@ public final class SkewPolicy implements Guard {
                     newest + " and " + oldest + " are more than one minor release apart",
                     "upgrade the older one first, one minor release at a time"));
         }
-        Component.of(view).stream()
-                .filter(component -> !component.name().equals(Component.API_SERVER))
+        RunningComponent.of(view).stream()
+                .filter(component -> !component.name().equals(RunningComponent.API_SERVER))
                 .forEach(component ->
                         beside(component, asks(component, apiServers).orElse(oldest), newest, blockers));
         var path = UpgradePath.of(view);
@@ -51,26 +51,27 @@ public final class SkewPolicy implements Guard {
     }
 
     /** With kubeadm, the controller manager and scheduler use the local API server. A kubelet may use any. */
-    private static Optional<Component> asks(Component component, List<Component> apiServers) {
+    private static Optional<RunningComponent> asks(RunningComponent component, List<RunningComponent> apiServers) {
         return apiServers.stream()
-                .filter(server -> !component.name().equals(Component.KUBELET)
+                .filter(server -> !component.name().equals(RunningComponent.KUBELET)
                         && server.where().equals(component.where()))
                 .findFirst();
     }
 
-    private void beside(Component component, Component server, Component newest, List<Blocker> blockers) {
+    private void beside(
+            RunningComponent component, RunningComponent server, RunningComponent newest, List<Blocker> blockers) {
         if (component.version().minorsAheadOf(server.version()) > 0) {
             blockers.add(blocker(
                     component,
                     component + " is newer than " + server,
-                    component.name().equals(Component.KUBELET)
+                    component.name().equals(RunningComponent.KUBELET)
                             ? "a kubelet must not be newer than an API server, but a package update upgrades one that is not held."
                                     + " Set versions.kubernetes: " + server.version()
                                     + " in the manifest, run kubeone-client reconcile --fix packages -m FILE, then upgrade"
                             : "a component must not be newer than an API server; upgrade that API server, or downgrade the"
                                     + " component"));
         }
-        var most = component.name().equals(Component.KUBELET) ? MOST_BEHIND_KUBELET : MOST_BEHIND_CONTROL_PLANE;
+        var most = component.name().equals(RunningComponent.KUBELET) ? MOST_BEHIND_KUBELET : MOST_BEHIND_CONTROL_PLANE;
         if (newest.version().minorsAheadOf(component.version()) > most) {
             blockers.add(blocker(
                     component,
@@ -81,7 +82,7 @@ public final class SkewPolicy implements Guard {
     }
 
     /** kubeadm upgrades one minor release at a time, so each intermediate release needs a known version. */
-    private void way(UpgradePath path, ClusterView view, Component oldest, List<Blocker> blockers) {
+    private void way(UpgradePath path, ClusterView view, RunningComponent oldest, List<Blocker> blockers) {
         path.unknown().stream()
                 .map(minor -> blocker(
                         oldest,
@@ -93,10 +94,10 @@ public final class SkewPolicy implements Guard {
     }
 
     /** Checks each hop. Kubelets on the manifest's hosts are upgraded along the path; other kubelets are not. */
-    private void onTheWay(UpgradePath path, ClusterView view, Component newest, List<Blocker> blockers) {
+    private void onTheWay(UpgradePath path, ClusterView view, RunningComponent newest, List<Blocker> blockers) {
         var ours = view.servingHosts().stream().map(HostView::nodeName).toList();
-        Component.of(view).stream()
-                .filter(component -> component.name().equals(Component.KUBELET))
+        RunningComponent.of(view).stream()
+                .filter(component -> component.name().equals(RunningComponent.KUBELET))
                 .filter(component -> newest.version().minorsAheadOf(component.version()) <= MOST_BEHIND_KUBELET)
                 .forEach(component -> leftBehind(path, component, ours.contains(component.where()))
                         .map(version -> blocker(
@@ -108,7 +109,7 @@ public final class SkewPolicy implements Guard {
     }
 
     /** Returns the first version on the path that is too new for a kubelet. */
-    private static Optional<KubernetesVersion> leftBehind(UpgradePath path, Component kubelet, boolean moves) {
+    private static Optional<KubernetesVersion> leftBehind(UpgradePath path, RunningComponent kubelet, boolean moves) {
         var at = kubelet.version();
         for (var hop : path.hops()) {
             var version = KubernetesVersion.parse(hop.version()).orElseThrow();
@@ -136,7 +137,7 @@ public final class SkewPolicy implements Guard {
                 + String.join(", ", kubelets));
     }
 
-    private Blocker blocker(Component at, String why, String next) {
+    private Blocker blocker(RunningComponent at, String why, String next) {
         return blocker(at.where(), why, next);
     }
 }

@@ -18,7 +18,7 @@ public final class UpgradeFirst implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         var needs = "this run needs Kubernetes " + RELEASES.minors().get(0) + " or later, but ";
-        var running = Component.apiServers(view).stream()
+        var running = RunningComponent.apiServers(view).stream()
                 .map(server -> server.version().toString())
                 .filter(RELEASES::isUpgradeOnly)
                 .findFirst();

@@ -8,20 +8,22 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubeadm.ComponentArguments;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.scripts.ScriptFiles;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.ManagedFiles;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Installs, updates or removes the API watchdog on a host. It interrupts nothing. */
-public final class ConfigureWatchdog implements HostStep<ConfigureWatchdog.Inputs>, ScriptStep {
+@Does("configure the API watchdog")
+@Uses("watchdog/unit.sh")
+public final class ConfigureWatchdog implements HostScript<ConfigureWatchdog.Inputs> {
     public static final String SCRIPT = "/etc/kubeone/api-watchdog.sh";
     public static final String UNIT = "/etc/systemd/system/api-watchdog.service";
 
@@ -32,11 +34,6 @@ public final class ConfigureWatchdog implements HostStep<ConfigureWatchdog.Input
 
     /** The contents of the files, which would make plans too large. */
     public record Files(String watchdogScript, String watchdogService) {}
-
-    @Override
-    public String title() {
-        return "configure the API watchdog";
-    }
 
     @Override
     public boolean wanted(ClusterView view, HostView host) {
@@ -99,11 +96,6 @@ public final class ConfigureWatchdog implements HostStep<ConfigureWatchdog.Input
                 [Install]
                 WantedBy=multi-user.target
                 """.formatted(SCRIPT, others));
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("watchdog/unit.sh");
     }
 
     @Override

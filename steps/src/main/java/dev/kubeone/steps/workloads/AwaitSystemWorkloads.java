@@ -2,10 +2,10 @@ package dev.kubeone.steps.workloads;
 
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.kubernetes.pods.Workloads;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
@@ -18,21 +18,12 @@ import java.util.stream.Stream;
  * Waits for the pod network, DNS, the other system workloads and the aggregated APIs after an outage of the API or of a node. The
  * plan cannot know which of them worked before the outage, so one that does not return is a warning.
  */
+@Does(value = "wait for the system workloads", gate = true)
 public final class AwaitSystemWorkloads implements ClusterStep<AwaitSystemWorkloads.Inputs> {
     /** The kubelet waits up to five minutes before it restarts a container that kept crashing without the API. */
     private static final int LIMIT_SECONDS = 360;
 
     public record Inputs(long limitSeconds) {}
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
-
-    @Override
-    public String title() {
-        return "wait for the system workloads";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

@@ -2,7 +2,6 @@ package dev.kubeone.steps.workloads;
 
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.step.Step;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,10 +10,6 @@ public final class BatchGates {
     private final CheckWorkloads workloads = new CheckWorkloads();
     private final CheckHttp http = new CheckHttp();
     private final CheckJob job = new CheckJob();
-
-    public List<Step<?>> steps() {
-        return List.of(workloads, http, job);
-    }
 
     /** The manifest's gates. One that already fails before a rollout cannot validate it. */
     public List<PlannedStep> before(ClusterView view) {

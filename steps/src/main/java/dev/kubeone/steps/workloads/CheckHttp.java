@@ -3,9 +3,9 @@ package dev.kubeone.steps.workloads;
 import dev.kubeone.model.manifest.UpgradeGates;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.kubernetes.ServiceUrl;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A gate that waits until a URL from the manifest returns the expected status several times in a row. */
+@Does(value = "check over HTTP", gate = true)
 public final class CheckHttp implements Step<CheckHttp.Inputs> {
     /**
      * @param expect the expected status code
@@ -24,16 +25,6 @@ public final class CheckHttp implements Step<CheckHttp.Inputs> {
      */
     public record Inputs(
             String name, String url, int expect, String domain, int passes, long intervalSeconds, long limitSeconds) {}
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
-
-    @Override
-    public String title() {
-        return "check over HTTP";
-    }
 
     /** @param at the position in the plan as one word, such as "batch" */
     public Stream<PlannedStep> planned(ClusterView view, String at) {

@@ -3,10 +3,10 @@ package dev.kubeone.steps.workloads;
 import dev.kubeone.model.manifest.UpgradeGates;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.kubernetes.ClusterApi;
-import dev.kubeone.steps.kubernetes.pods.JobRun;
+import dev.kubeone.steps.kubernetes.pods.KubernetesJobRun;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.step.StepContext;
@@ -16,22 +16,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** A gate that waits until a Kubernetes Job from the manifest succeeds. Retrying the step recreates a failed Job. */
+@Does(value = "run a Job", gate = true)
 public final class CheckJob implements Step<CheckJob.Inputs> {
     /** Names used as labels are limited to 63 characters, and a number is appended. */
     private static final int NAME_LENGTH = 55;
 
     /** @param cronJob the CronJob that provides the Job template */
     public record Inputs(String name, String namespace, String cronJob, long limitSeconds) {}
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
-
-    @Override
-    public String title() {
-        return "run a Job";
-    }
 
     /** @param at the position in the plan as one word, such as "batch" */
     public Stream<PlannedStep> planned(ClusterView view, String at) {
@@ -74,7 +65,7 @@ public final class CheckJob implements Step<CheckJob.Inputs> {
                 .name();
     }
 
-    private static Optional<String> obstacle(Gate gate, Inputs inputs, JobRun job) {
+    private static Optional<String> obstacle(Gate gate, Inputs inputs, KubernetesJobRun job) {
         var place = "Job " + inputs.namespace() + "/" + job.name();
         return switch (job.state()) {
             case SUCCEEDED -> Optional.empty();

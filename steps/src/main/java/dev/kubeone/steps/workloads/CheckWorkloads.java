@@ -3,11 +3,11 @@ package dev.kubeone.steps.workloads;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.drain.LocalVolumes;
 import dev.kubeone.steps.kubernetes.pods.Workload;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepContext;
@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * A gate that waits until the workloads that were available before the run are available again. It requires consecutive
  * successful checks to catch crashing pods. On timeout, the run parks until an operator decides.
  */
+@Does(value = "check that workloads are available", gate = true)
 public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> {
     private static final int PASSES = 3;
     private static final Duration PAUSE = Duration.ofSeconds(3);
@@ -33,16 +34,6 @@ public final class CheckWorkloads implements ClusterStep<CheckWorkloads.Inputs> 
 
     /** @param except comma-separated workloads that were unavailable before the run, or whose local volumes it gives up */
     public record Inputs(String except, int passes, long limitSeconds) {}
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
-
-    @Override
-    public String title() {
-        return "check that workloads are available";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

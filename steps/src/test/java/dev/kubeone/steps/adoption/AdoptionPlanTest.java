@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.Features;
@@ -339,7 +340,9 @@ class AdoptionPlanTest {
                         .apply(host))
                 .toList();
         var desired = new DesiredCluster(manifest, Example.COMPONENTS, FileBundle.EMPTY, options);
-        return Planner.plan(kind, ClusterView.of(desired, new ClusterFacts(hosts, facts.api()), OsCatalog.shipped()));
+        return Planner.plan(
+                kind,
+                ClusterView.of(desired, new ClusterFacts(hosts, facts.api(), FormerHosts.NONE), OsCatalog.shipped()));
     }
 
     private HostFacts foreign(HostFacts host) {

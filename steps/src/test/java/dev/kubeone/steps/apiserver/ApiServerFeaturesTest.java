@@ -3,11 +3,11 @@ package dev.kubeone.steps.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.files.NamedFile;
+import dev.kubeone.model.fields.Defaults;
 import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.Features.AdmissionFile;
 import dev.kubeone.model.manifest.Features.EncryptionProviders;
 import dev.kubeone.model.manifest.Features.EventRateLimit;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Lane;
@@ -47,12 +47,14 @@ class ApiServerFeaturesTest {
 
     private static Features limited() {
         var limit = new EventRateLimit(true, new AdmissionFile("limits.yaml"));
-        return FeaturesBuilder.builder().eventRateLimit(limit).build();
+        return Defaults.of(Features.class).toBuilder().eventRateLimit(limit).build();
     }
 
     private static Features encrypted(boolean on, String own) {
         var encryption = EncryptionProviders.of(on, own);
-        return FeaturesBuilder.builder().encryptionProviders(encryption).build();
+        return Defaults.of(Features.class).toBuilder()
+                .encryptionProviders(encryption)
+                .build();
     }
 
     private static List<PlannedStep> apply(ClusterView view) {

@@ -2,9 +2,9 @@ package dev.kubeone.steps.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.fields.Defaults;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.Features;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.steps.Example;
@@ -18,7 +18,7 @@ class PodSecurityTest {
         return usual.toBuilder()
                 .clusterNetwork(usual.clusterNetwork()
                         .with(new Cni(null, null, null, null, new Cni.Flannel(Cni.Flannel.VXLAN, null))))
-                .features(FeaturesBuilder.builder()
+                .features(Defaults.of(Features.class).toBuilder()
                         .podSecurity(new Features.PodSecurity(enforce, "privileged", warn, exemptions))
                         .build())
                 .build();

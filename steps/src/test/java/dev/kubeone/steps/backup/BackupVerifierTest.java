@@ -8,6 +8,7 @@ import dev.kubeone.model.backup.BackupBuilder;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BackupVerifierTest {
 
     private static final Backup BACKUP = BackupBuilder.builder()
+            .clusterUid("")
+            .clusterId("")
+            .controlPlanes(List.of())
+            .recipients(List.of())
             .cluster("demo")
             .name("b")
             .caHash("ours")

@@ -8,8 +8,10 @@ import dev.kubeone.hosts.CommandResult;
 import dev.kubeone.hosts.HostSession;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.fields.Defaults;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.HostConfigBuilder;
+import dev.kubeone.model.manifest.KubeletConfig;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +66,15 @@ class MemberSnapshotsTest {
 
     private static List<HostConfig> hosts(String... names) {
         return Stream.of(names)
-                .map(name -> HostConfigBuilder.builder().hostname(name).build())
+                .map(name -> HostConfigBuilder.builder()
+                        .ipv6Addresses(List.of())
+                        .taints(List.of())
+                        .labels(Map.of())
+                        .annotations(Map.of())
+                        .kubelet(Defaults.of(KubeletConfig.class))
+                        .sudoPassword("")
+                        .hostname(name)
+                        .build())
                 .toList();
     }
 }

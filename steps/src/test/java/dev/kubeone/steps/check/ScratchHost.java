@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
@@ -161,7 +162,7 @@ public final class ScratchHost {
                 .toList();
         var plan = Planner.plan(
                 node ? RunKind.RECONCILE : RunKind.INSTALL,
-                view.to("1.34.4").seeing(new ClusterFacts(hosts, view.facts().api())));
+                view.to("1.34.4").seeing(new ClusterFacts(hosts, view.facts().api(), FormerHosts.NONE)));
         return Stream.of(
                         plan.blockers().stream().map(blocker -> blocker.guard() + ": " + blocker.why()),
                         plan.warnings().stream(),

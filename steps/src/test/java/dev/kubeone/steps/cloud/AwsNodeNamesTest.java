@@ -7,6 +7,7 @@ import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -143,7 +144,7 @@ class AwsNodeNamesTest {
                 })
                 .toList();
 
-        assertThat(install(Example.wanted(manifest, new ClusterFacts(hosts, ApiFacts.NONE)))
+        assertThat(install(Example.wanted(manifest, new ClusterFacts(hosts, ApiFacts.NONE, FormerHosts.NONE)))
                         .blockers())
                 .isEmpty();
     }
@@ -179,7 +180,7 @@ class AwsNodeNamesTest {
 
     private static ClusterView view(KubeOneCluster manifest, HostFacts host, ApiFacts api) {
         var facts = host.toBuilder().host(manifest.leader().displayName()).build();
-        return Example.wanted(manifest, new ClusterFacts(List.of(facts), api));
+        return Example.wanted(manifest, new ClusterFacts(List.of(facts), api, FormerHosts.NONE));
     }
 
     private static String nodeName(ClusterView view) {

@@ -164,7 +164,7 @@ class EndpointChangeTest {
 
     private void virtualIp() {
         cluster.manifest = cluster.manifest.toBuilder()
-                .apiEndpoint(new ApiEndpoint("192.0.2.100", 8443, List.of(), "192.0.2.100", null))
+                .apiEndpoint(new ApiEndpoint("192.0.2.100", 8443, List.of(), "192.0.2.100", null, null))
                 .build();
     }
 

@@ -7,6 +7,7 @@ import dev.kubeone.helm.HelmTemplates;
 import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.Leftover;
 import dev.kubeone.model.manifest.Addons;
 import dev.kubeone.model.manifest.HelmRelease;
@@ -116,6 +117,6 @@ class HelmReleasePlanTest {
 
     private static ClusterView view(KubeOneCluster wanted, ApiFacts api) {
         return Example.wanted(
-                wanted, new ClusterFacts(Example.facts(wanted, host -> host).hosts(), api));
+                wanted, new ClusterFacts(Example.facts(wanted, host -> host).hosts(), api, FormerHosts.NONE));
     }
 }

@@ -42,7 +42,7 @@ class LostHelmValuesTest {
     @Test
     void anAcceptedLossAndAReportOnlyWarn() {
         var accepted = cluster.plan(RunKind.APPLY, new Loss.Accepted(Set.of(Loss.settings)));
-        var report = cluster.plan(RunKind.RECONCILE, new RunKind.ApplyOptions(Set.of(), false));
+        var report = cluster.plan(RunKind.RECONCILE, new RunKind.ApplyOptions(Set.of(), false, false));
 
         for (var plan : List.of(accepted, report)) {
             assertThat(plan.blockers()).isEmpty();

@@ -10,6 +10,7 @@ import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.imports.ImportRequest;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -62,7 +63,8 @@ final class RoundTrip {
                 manifest,
                 new ClusterFacts(
                         hosts,
-                        ApiFacts.NONE.toBuilder().reachable(true).nodes(nodes).build()));
+                        ApiFacts.NONE.toBuilder().reachable(true).nodes(nodes).build(),
+                        FormerHosts.NONE));
 
         var plan = Planner.plan(RunKind.ADOPT, view);
 

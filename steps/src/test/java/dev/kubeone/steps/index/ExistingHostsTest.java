@@ -242,7 +242,8 @@ class ExistingHostsTest {
                         sources.kubernetes().repositoryURL(),
                         sources.kubernetes().binariesURL()),
                 sources.containerd(),
-                sources.cniPlugins());
+                sources.cniPlugins(),
+                null);
         assertThat(prepareOs(plan(
                         Example.manifest().toBuilder().packageSources(binaries).build(), kubelet)))
                 .as("our own programs go there")

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.manifests.files.NamedFile;
+import dev.kubeone.model.fields.Defaults;
+import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.Features.AdmissionFile;
 import dev.kubeone.model.manifest.Features.EventRateLimit;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.Example;
@@ -34,7 +35,7 @@ class FeaturesTest {
     void probesEveryFileThatAStepCompares() {
         var compared = new TreeSet<String>();
         for (var view : pictures()) {
-            for (var feature : Features.ALL) {
+            for (var feature : FeatureIndex.ALL) {
                 var looked = feature.files(view.manifest(), CATALOG).toList();
                 var files = files(feature, view);
                 assertThat(looked).as(feature.name()).containsAll(files);
@@ -56,13 +57,13 @@ class FeaturesTest {
     @Test
     void everyStepBelongsToOneFeature() {
         // Component steps share one name, so compare their titles.
-        assertThat(Features.onCluster()).extracting(ClusterStep::title).doesNotHaveDuplicates();
-        assertThat(Features.ALL.stream()
+        assertThat(FeatureIndex.onCluster()).extracting(ClusterStep::title).doesNotHaveDuplicates();
+        assertThat(FeatureIndex.ALL.stream()
                         .flatMap(feature -> feature.onHosts().stream())
                         .map(placed -> placed.step().name()))
                 .doesNotHaveDuplicates();
-        assertThat(Features.ALL).extracting(Feature::name).doesNotHaveDuplicates();
-        assertThat(Features.ALL)
+        assertThat(FeatureIndex.ALL).extracting(Feature::name).doesNotHaveDuplicates();
+        assertThat(FeatureIndex.ALL)
                 .allSatisfy(feature ->
                         assertThat(feature.drift().fixable()).as(feature.name()).isTrue());
     }
@@ -90,7 +91,7 @@ class FeaturesTest {
                 UpgradeExample.at("1.34.4")
                         .to("1.34.4")
                         .apiServer(Map.of("enable-admission-plugins", "NodeRestriction"), "")
-                        .wants(FeaturesBuilder.builder()
+                        .wants(Defaults.of(Features.class).toBuilder()
                                 .eventRateLimit(limit)
                                 .staticAuditLog(featured.features().staticAuditLog())
                                 .build())
@@ -113,12 +114,12 @@ class FeaturesTest {
                 # Features
 
                 The features that a manifest can configure, in the order in which they are applied. `FeaturesTest`
-                generates this page from [`Features`](../../steps/src/main/java/dev/kubeone/steps/index/Features.java). See
+                generates this page from [`FeatureIndex`](../../steps/src/main/java/dev/kubeone/steps/index/FeatureIndex.java). See
                 [architecture](../design/architecture.md) for the design.
 
                 | Feature | Provides | Host steps | Cluster steps | Drift reported as |
                 |---|---|---|---|---|
-                """ + Features.ALL.stream().map(FeaturesTest::row).collect(Collectors.joining("\n")) + "\n";
+                """ + FeatureIndex.ALL.stream().map(FeaturesTest::row).collect(Collectors.joining("\n")) + "\n";
     }
 
     private static String row(Feature feature) {

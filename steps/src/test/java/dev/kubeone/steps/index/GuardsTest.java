@@ -68,6 +68,9 @@ class GuardsTest {
                 .cni(new Cni(null, null, new Cni.WeaveNet(false), null, null))
                 .build();
         var provider = CloudProviderBuilder.builder()
+                .cloudConfig("")
+                .csiConfig("")
+                .secretProviderClassName("")
                 .equinixmetal(new CloudProvider.Plain())
                 .build();
         var asking = usual.toBuilder()

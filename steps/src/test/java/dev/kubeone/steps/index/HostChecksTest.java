@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
-import dev.kubeone.model.facts.Foreign;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.stored.FormerFactKinds;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.check.HostCheck;
@@ -101,8 +102,8 @@ class HostChecksTest {
                 .flatMap(check -> components(check).map(name -> check.name() + "." + name))
                 .toList();
 
-        assertThat(Arrays.stream(Foreign.Kind.values())
-                        .map(kind -> kind.migrate("", ""))
+        assertThat(FormerFactKinds.KEYS.values().stream()
+                        .map(CheckFact::of)
                         .filter(fact -> !fact.is(CheckFact.UNKNOWN))
                         .map(CheckFact::key))
                 .hasSize(62)
@@ -151,7 +152,7 @@ class HostChecksTest {
                                         CheckFact.of("disk.incomplete", "the filesystems", "timed out after 30 s")))
                                 .build()
                         : host);
-        return view.seeing(new ClusterFacts(hosts.toList(), view.facts().api()));
+        return view.seeing(new ClusterFacts(hosts.toList(), view.facts().api(), FormerHosts.NONE));
     }
 
     private static Stream<String> components(HostCheck<?> check) {

@@ -3,6 +3,7 @@ package dev.kubeone.steps.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.RefusedObject;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Plan;
@@ -28,7 +29,7 @@ class ObjectsAcceptedTest {
         var api =
                 view.facts().api().toBuilder().refused(List.of(JOB, NEW_FIELD)).build();
         return Planner.plan(
-                kind, view.to(version).seeing(new ClusterFacts(view.facts().hosts(), api)));
+                kind, view.to(version).seeing(new ClusterFacts(view.facts().hosts(), api, FormerHosts.NONE)));
     }
 
     private static Stream<String> blockers(Plan plan) {

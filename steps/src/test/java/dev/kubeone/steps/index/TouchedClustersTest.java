@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.facts.RecordFacts;
@@ -41,7 +42,7 @@ class TouchedClustersTest {
                         .filter(node -> !node.name().equals("cp-2") || !host.equals("cp-2"))
                         .toList())
                 .build();
-        return view.seeing(new ClusterFacts(hosts, api));
+        return view.seeing(new ClusterFacts(hosts, api, FormerHosts.NONE));
     }
 
     private static HostFacts with(HostFacts facts, ClusterState cluster) {

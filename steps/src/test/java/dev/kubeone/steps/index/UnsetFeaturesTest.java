@@ -8,6 +8,7 @@ import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
+import dev.kubeone.model.stored.StoredJson;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.ObservedCluster;
 import dev.kubeone.steps.apiserver.Encryption;
@@ -53,6 +54,7 @@ class UnsetFeaturesTest {
     void aManifestThatAnOlderReleaseStoredDoesNotDecrypt() throws Exception {
         runApiServers(Map.of(Encryption.FLAG, Encryption.PATH));
         var stored = new JsonMapper()
+                .registerModule(new StoredJson())
                 .readValue(
                         "{\"encryptionProviders\": {\"enable\": false, \"customEncryptionConfiguration\": \"\"}}",
                         Features.class);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.manifests.reading.ManifestReader;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.ObservedCluster;
@@ -28,7 +29,8 @@ class UnsupportedFieldsTest {
 
     private static ClusterView bare(KubeOneCluster manifest) {
         return Example.wanted(
-                manifest, new ClusterFacts(Example.facts(manifest, host -> host).hosts(), ApiFacts.NONE));
+                manifest,
+                new ClusterFacts(Example.facts(manifest, host -> host).hosts(), ApiFacts.NONE, FormerHosts.NONE));
     }
 
     @Test

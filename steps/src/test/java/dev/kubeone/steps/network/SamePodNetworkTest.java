@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -57,7 +58,7 @@ class SamePodNetworkTest {
                                 host,
                                 ClusterState.NONE.toBuilder().networkFile(file).build()))
                 .hosts();
-        var view = Example.wanted(manifest, new ClusterFacts(hosts, api(manifest, ready)));
+        var view = Example.wanted(manifest, new ClusterFacts(hosts, api(manifest, ready), FormerHosts.NONE));
         return new SamePodNetwork()
                 .blockers(view).stream().map(Blocker::sentence).toList();
     }

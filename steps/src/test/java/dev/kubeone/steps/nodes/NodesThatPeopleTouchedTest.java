@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.Taint;
@@ -95,7 +96,7 @@ class NodesThatPeopleTouchedTest {
         var hosts = seen.facts().hosts().stream()
                 .map(facts -> facts.host().equals("w-1") ? renamed(facts) : facts)
                 .toList();
-        var view = seen.seeing(new ClusterFacts(hosts, seen.facts().api()));
+        var view = seen.seeing(new ClusterFacts(hosts, seen.facts().api(), FormerHosts.NONE));
 
         var plan = Planner.plan(RunKind.APPLY, view);
 
@@ -114,7 +115,7 @@ class NodesThatPeopleTouchedTest {
                 .map(node -> node.name().equals("w-1") ? at("198.51.100.7", node) : node)
                 .toList();
         var facts = new ClusterFacts(
-                seen.facts().hosts(), api.toBuilder().nodes(nodes).build());
+                seen.facts().hosts(), api.toBuilder().nodes(nodes).build(), FormerHosts.NONE);
 
         assertThat(new MovedNodes().warnings(seen)).isEmpty();
         assertThat(Planner.plan(RunKind.APPLY, seen.seeing(facts)).warnings())
@@ -135,7 +136,7 @@ class NodesThatPeopleTouchedTest {
                 .map(node -> node.name().equals("w-1") ? at(address, node) : node)
                 .toList();
         var view =
-                seen.seeing(new ClusterFacts(hosts, api.toBuilder().nodes(nodes).build()));
+                seen.seeing(new ClusterFacts(hosts, api.toBuilder().nodes(nodes).build(), FormerHosts.NONE));
 
         assertThat(Planner.plan(RunKind.RECONCILE, view).findings())
                 .filteredOn(finding -> finding.host().equals("w-1"))

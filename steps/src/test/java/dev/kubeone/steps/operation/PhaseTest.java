@@ -7,25 +7,20 @@ import dev.kubeone.model.plan.Stage;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.backup.TakeBackup;
 import dev.kubeone.steps.plan.ClusterView;
-import dev.kubeone.steps.step.Step;
 import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PhaseTest {
     private static final TakeBackup SNAPSHOT = new TakeBackup();
     private final ClusterView view = UpgradeExample.at("1.34.4").wanted();
 
-    private static Phase snapshot(String name, List<Step<?>> declared) {
-        return Phase.of(
-                name,
-                declared,
-                (view, outline) -> outline.stage(name).lane("etcd").add(SNAPSHOT.beforeChange(view, name)));
+    private static Phase snapshot(String name) {
+        return Phase.of((view, outline) -> outline.stage(name).lane("etcd").add(SNAPSHOT.beforeChange(view, name)));
     }
 
     @Test
     void aRepeatedStepIsAnError() {
-        var twice = Phase.group("run", snapshot("first", List.of(SNAPSHOT)), snapshot("second", List.of(SNAPSHOT)));
+        var twice = Phase.group(snapshot("first"), snapshot("second"));
 
         assertThatThrownBy(() -> twice.outline(view))
                 .isInstanceOf(IllegalStateException.class)
@@ -34,31 +29,20 @@ class PhaseTest {
 
     @Test
     void aSharedStepStaysWhereItFirstOccurs() {
-        var second = snapshot("second", List.of()).when(any -> true).sharing(List.of(SNAPSHOT));
+        var second = snapshot("second").when(any -> true).sharingSteps();
 
-        var outline =
-                Phase.group("run", snapshot("first", List.of(SNAPSHOT)), second).outline(view);
+        var outline = Phase.group(snapshot("first"), second).outline(view);
 
         assertThat(outline.stages()).extracting(Stage::title).containsExactly("first");
     }
 
     @Test
-    void aPhaseMustDeclareItsSteps() {
-        assertThatThrownBy(() -> snapshot("only", List.of()).outline(view))
-                .hasMessageContaining("'only' does not declare TakeBackup");
-    }
-
-    @Test
     void aPhaseReceivesTheViewThatThePreviousOneReturns() {
         var seen = new ArrayList<String>();
-        var look = Phase.of(
-                "look",
-                List.of(),
-                (next, outline) ->
-                        seen.add(next.version() + " " + outline.observed().version()));
+        var look = Phase.of((next, outline) ->
+                seen.add(next.version() + " " + outline.observed().version()));
 
-        Phase.group("run", look, Phase.viewing("next", same -> same.to("1.35.4")), look)
-                .outline(view);
+        Phase.group(look, Phase.viewing(same -> same.to("1.35.4")), look).outline(view);
 
         assertThat(seen).containsExactly("1.34.4 1.34.4", "1.35.4 1.34.4");
     }

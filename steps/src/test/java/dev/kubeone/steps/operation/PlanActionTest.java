@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.model.plan.StepKind;
+import dev.kubeone.model.plan.Subject;
+import dev.kubeone.steps.planner.Steps;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,8 +29,13 @@ class PlanActionTest {
         var steps = Stream.of(ids.split(" "))
                 .map(id -> id.split("/"))
                 .map(id -> PlannedStepBuilder.builder()
+                        .after(List.of())
+                        .kind(StepKind.usualFor(Steps.named(id[1]).name()))
+                        .subject(Subject.ofHost(id[0]))
+                        .differences(List.of())
+                        .reason("")
                         .host(id[0])
-                        .name(Operations.step(id[1]).name())
+                        .name(Steps.named(id[1]).name())
                         .inputs(Map.of())
                         .build())
                 .toList();

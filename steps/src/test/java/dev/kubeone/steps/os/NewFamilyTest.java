@@ -11,8 +11,8 @@ import dev.kubeone.steps.Example;
 import dev.kubeone.steps.pki.TrustCertificates;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
-import dev.kubeone.steps.planner.Operations;
 import dev.kubeone.steps.planner.Planner;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.scripts.Script;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,8 +49,7 @@ class NewFamilyTest {
                 "PrefetchUpgrade"
             })
     void stepsFindFamilyScripts(String step) {
-        assertThat(Script.of(Operations.step(step).getClass(), "opensuse").text())
-                .contains("zypper --quiet");
+        assertThat(Script.of(Steps.named(step).getClass(), "opensuse").text()).contains("zypper --quiet");
     }
 
     @Test

@@ -2,9 +2,9 @@ package dev.kubeone.steps.pages;
 
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.steps.Example;
-import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.index.FeatureIndex;
 import dev.kubeone.steps.operation.install.InstallOperation;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContract;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ public final class AddedStep implements Function<Path, Map<String, String>> {
 
     @Override
     public Map<String, String> apply(Path sources) {
-        var step = Operations.step(NAME);
+        var step = Steps.named(NAME);
         var contract = new StepContract(sources);
         var manifest = Example.manifest();
         var view = Example.wanted(manifest, Example.facts(manifest, AddedStep::late));
@@ -31,15 +31,15 @@ public final class AddedStep implements Function<Path, Map<String, String>> {
         return Map.of(
                 "missing", contract.missing(step).toString(),
                 "unread", contract.unread(step).toString(),
-                "variants", contract.variants((ScriptStep) step).toString(),
+                "variants", contract.variants((ScriptStep<?>) step).toString(),
                 "steps",
-                        String.valueOf(Features.steps().stream()
+                        String.valueOf(FeatureIndex.steps().stream()
                                 .filter(each -> each.name().equals(NAME))
                                 .count()),
                 "title", planned.title(),
                 "reason", planned.reason(),
                 "inputs", planned.inputs().toString(),
-                "script", ((ScriptStep) step).script("debian").text());
+                "script", ((ScriptStep<?>) step).script("debian").text());
     }
 
     private static HostFacts late(HostFacts facts) {

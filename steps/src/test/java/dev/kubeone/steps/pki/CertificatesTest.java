@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.UpgradeExample;
@@ -84,7 +85,7 @@ class CertificatesTest {
         var silent = ApiFacts.NONE.toBuilder()
                 .problem("the API server's certificate is not signed by the cluster CA → renew it")
                 .build();
-        var view = seen.seeing(new ClusterFacts(hosts, silent));
+        var view = seen.seeing(new ClusterFacts(hosts, silent, FormerHosts.NONE));
 
         var plan = Planner.plan(RunKind.APPLY, view.fixingAll());
 
@@ -111,7 +112,7 @@ class CertificatesTest {
                         ? host.toBuilder().checks(List.of(admin)).build()
                         : host)
                 .toList();
-        var view = seen.seeing(new ClusterFacts(hosts, seen.facts().api()));
+        var view = seen.seeing(new ClusterFacts(hosts, seen.facts().api(), FormerHosts.NONE));
 
         var steps = Planner.plan(RunKind.APPLY, view.fixingAll()).steps();
 

@@ -36,7 +36,7 @@ class OperationsTest {
         var script = new ProcessBuilder(
                 "bash",
                 "-c",
-                ((ScriptStep) Operations.step("RecordCompletion")).script("").text());
+                ((ScriptStep<?>) Steps.named("RecordCompletion")).script("").text());
         script.environment().putAll(Map.of("FILE", file.toString(), "MARKER", "@@HOME@@ $(id)"));
 
         assertThat(script.start().getInputStream())

@@ -3,10 +3,11 @@ package dev.kubeone.steps.render;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.files.NamedFile;
+import dev.kubeone.model.fields.Defaults;
+import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.Features.AdmissionFile;
 import dev.kubeone.model.manifest.Features.EventRateLimit;
 import dev.kubeone.model.manifest.Features.PodNodeSelector;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.Golden;
@@ -50,7 +51,7 @@ class RenderTest {
     void admissionPluginsGetTheirFilesAndTheServerSeesThem() {
         var limit = new EventRateLimit(true, new AdmissionFile("limits.yaml"));
         var selector = new PodNodeSelector(true, new AdmissionFile("selectors.yaml"));
-        var features = FeaturesBuilder.builder()
+        var features = Defaults.of(Features.class).toBuilder()
                 .eventRateLimit(limit)
                 .podNodeSelector(selector)
                 .build();

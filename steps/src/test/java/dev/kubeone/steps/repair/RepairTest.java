@@ -6,6 +6,7 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.HostFacts.ClusterState;
 import dev.kubeone.model.failure.Failure;
@@ -443,10 +444,10 @@ class RepairTest {
     }
 
     private ClusterView view(boolean removeHosts) {
-        var options = RunOptions.of(new RunKind.ApplyOptions(fix, removeHosts));
+        var options = RunOptions.of(new RunKind.ApplyOptions(fix, removeHosts, false));
         return ClusterView.of(
                 new DesiredCluster(manifest, Example.COMPONENTS, FileBundle.EMPTY, options),
-                new ClusterFacts(List.copyOf(hosts.values()), api),
+                new ClusterFacts(List.copyOf(hosts.values()), api, FormerHosts.NONE),
                 OsCatalog.shipped());
     }
 

@@ -67,7 +67,7 @@ class DependentsTest {
     }
 
     private String names(Before step, Duration later, boolean restarts) {
-        var signer = new Signer(PUBLISHED, PUBLISHED.plus(later), "key", List.of("T0xEQ0E="));
+        var signer = new CredentialFacts(PUBLISHED, PUBLISHED.plus(later), "key", List.of("T0xEQ0E="));
         return Dependents.of(signer, cluster, step, List.of("w-1"), restarts)
                 .problem()
                 .orElseThrow()

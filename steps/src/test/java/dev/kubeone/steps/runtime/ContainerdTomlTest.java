@@ -55,8 +55,11 @@ class ContainerdTomlTest {
     /** containerd derives the mirror hosts and their precedence from the order of the TOML tables. */
     @Test
     void mirrorsAreTablesInTheirOrder() {
-        var registry =
-                new ContainerdRegistry(List.of("https://b.example.com", "https://a.example.com"), false, null, null);
+        var registry = new ContainerdRegistry(
+                List.of("https://b.example.com", "https://a.example.com"),
+                false,
+                new ContainerdRegistry.TlsConfig(false),
+                null);
         var manifest = with(new Containerd(Map.of("docker.io", registry), false, ""));
 
         assertThat(new ContainerdConfig(manifest, "2.2").registries().get("docker.io"))
@@ -73,7 +76,8 @@ class ContainerdTomlTest {
     void credentialsAreWhereThisContainerdSendsThemToATokenService(
             String version, String token, String login, boolean header) throws IOException {
         var auth = new ContainerdRegistry.Auth("", "", token.isEmpty() ? "env:AUTH" : "", token);
-        var registries = Map.of("docker.io", new ContainerdRegistry(List.of(), false, null, auth));
+        var registries = Map.of(
+                "docker.io", new ContainerdRegistry(List.of(), false, new ContainerdRegistry.TlsConfig(false), auth));
         var config = new ContainerdConfig(with(new Containerd(registries, false, "")), version);
 
         assertThat(read(config.configToml())

@@ -3,6 +3,7 @@ package dev.kubeone.steps.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.PackageSources;
 import dev.kubeone.model.plan.PlannedStep;
@@ -53,7 +54,8 @@ class OpenFilesTest {
                 .packageSources(new PackageSources(
                         sources.kubernetes(),
                         new PackageSources.ContainerdPackages("https://example.com", "2.3"),
-                        sources.cniPlugins()))
+                        sources.cniPlugins(),
+                        null))
                 .build();
         var hosts = view.facts().hosts().stream()
                 .map(host -> host.toBuilder()
@@ -61,7 +63,7 @@ class OpenFilesTest {
                                 containerd, "1.34.4", "1.34.4", "1.34.4", true, List.of(), List.of(), List.of()))
                         .build())
                 .toList();
-        return Example.wanted(manifest, new ClusterFacts(hosts, view.facts().api()));
+        return Example.wanted(manifest, new ClusterFacts(hosts, view.facts().api(), FormerHosts.NONE));
     }
 
     private void run(PlannedStep step, String limit) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.manifest.HostPolicy;
 import dev.kubeone.model.manifest.HostPolicy.ContainerRuntimes;
 import dev.kubeone.model.messages.FileBundle;
@@ -93,6 +94,7 @@ class OtherContainerRuntimesTest {
         var desired = new DesiredCluster(manifest, Example.COMPONENTS, FileBundle.EMPTY, options);
         return Planner.plan(
                 kind,
-                ClusterView.of(desired, new ClusterFacts(hosts, view.facts().api()), OsCatalog.shipped()));
+                ClusterView.of(
+                        desired, new ClusterFacts(hosts, view.facts().api(), FormerHosts.NONE), OsCatalog.shipped()));
     }
 }

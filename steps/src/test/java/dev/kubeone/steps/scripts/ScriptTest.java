@@ -6,7 +6,7 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.catalog.os.OsFamily;
 import dev.kubeone.steps.index.HostChecks;
 import dev.kubeone.steps.operation.reset.ResetHost;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.runtime.InstallContainerd;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.Step;
@@ -42,8 +42,8 @@ class ScriptTest {
     @ParameterizedTest
     @MethodSource("families")
     void familyHasAScriptForEachStepThatWorksWithPackages(OsFamily family) {
-        var steps = names().filter(step -> ScriptFiles.exists(
-                        Script.directory(Operations.step(step).getClass()) + step + ".binaries.sh"))
+        var steps = names().filter(step ->
+                        ScriptFiles.exists(Script.directory(Steps.named(step).getClass()) + step + ".binaries.sh"))
                 .toList();
         assertThat(steps).contains("InstallKubernetes", "FindVersion", "PrefetchUpgrade");
         assertThat(steps)
@@ -131,9 +131,9 @@ class ScriptTest {
     @ParameterizedTest
     @MethodSource("families")
     void noScriptDefinesAFunctionTwice(OsFamily family) {
-        var scripts = Operations.steps()
+        var scripts = Steps.all()
                 .filter(ScriptStep.class::isInstance)
-                .map(step -> ((ScriptStep) step).script(family.name()))
+                .map(step -> ((ScriptStep<?>) step).script(family.name()))
                 .filter(Script::exists);
 
         assertThat(scripts.toList())
@@ -190,8 +190,8 @@ class ScriptTest {
             for (var family : families()) {
                 // These steps read the variables of a shared file.
                 var script = step.matches("Push.*|PruneBundle|ConfigureUpkeep")
-                        ? ((ScriptStep) Operations.step(step)).script(family.name())
-                        : Script.of(Operations.step(step).getClass(), family.name());
+                        ? ((ScriptStep<?>) Steps.named(step)).script(family.name())
+                        : Script.of(Steps.named(step).getClass(), family.name());
                 // The parts of ResetHost share variables, so it is checked as a whole below.
                 if (script.exists() && !step.equals("ResetHost") && seen.add(script.text())) {
                     var file = folder.resolve(step + "-" + family.name() + ".sh");
@@ -209,7 +209,7 @@ class ScriptTest {
     }
 
     private static Stream<String> names() {
-        return Operations.steps().map(Step::name).distinct();
+        return Steps.all().map(Step::name).distinct();
     }
 
     private static Ended run(String... command) throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.Symptom;
 import dev.kubeone.model.failure.Failure;
@@ -37,7 +38,8 @@ class BrokenNetworksTest {
                 .toList();
         return view.seeing(new ClusterFacts(
                 hosts,
-                view.facts().api().toBuilder().nodes(nodes).symptoms(symptoms).build()));
+                view.facts().api().toBuilder().nodes(nodes).symptoms(symptoms).build(),
+                FormerHosts.NONE));
     }
 
     private static List<String> found(CheckFact seen, Symptom... symptoms) {
@@ -118,7 +120,7 @@ class BrokenNetworksTest {
                 .map(host -> host.host().equals("w-1") ? HostFacts.unreachable("w-1", slow) : host)
                 .toList();
 
-        assertThat(found(view.seeing(new ClusterFacts(hosts, view.facts().api()))))
+        assertThat(found(view.seeing(new ClusterFacts(hosts, view.facts().api(), FormerHosts.NONE))))
                 .containsExactly("w-1: could not check the host: timed out after 60 s → check its load");
     }
 
@@ -156,7 +158,7 @@ class BrokenNetworksTest {
                         .build())
                 .toList();
 
-        assertThat(found(view.seeing(new ClusterFacts(hosts, view.facts().api()))))
+        assertThat(found(view.seeing(new ClusterFacts(hosts, view.facts().api(), FormerHosts.NONE))))
                 .singleElement()
                 .asString()
                 .startsWith("w-1: its /etc/kubernetes/pki/ca.crt is not the cluster CA");
@@ -173,7 +175,7 @@ class BrokenNetworksTest {
                         .build())
                 .toList();
 
-        assertThat(found(view.seeing(new ClusterFacts(hosts, view.facts().api()))))
+        assertThat(found(view.seeing(new ClusterFacts(hosts, view.facts().api(), FormerHosts.NONE))))
                 .singleElement()
                 .asString()
                 .contains("the etcd member at https://198.51.100.7:2380 never started", "apply --remove-hosts");

@@ -6,6 +6,7 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.SafetyFacts;
 import dev.kubeone.model.manifest.ApiEndpoint;
@@ -69,10 +70,11 @@ class LeavingHostsTest {
         var hosts = Stream.concat(seen.hosts().stream(), Stream.of(Example.bare(added, Example.DEBIAN)))
                 .toList();
         var asked = DesiredCluster.of(manifest, Example.COMPONENTS)
-                .with(RunOptions.of(new RunKind.ApplyOptions(Set.of(), true)));
+                .with(RunOptions.of(new RunKind.ApplyOptions(Set.of(), true, false)));
 
         var outline = new ApplyOperation()
-                .outline(ClusterView.of(asked, new ClusterFacts(hosts, seen.api()), OsCatalog.shipped()));
+                .outline(ClusterView.of(
+                        asked, new ClusterFacts(hosts, seen.api(), FormerHosts.NONE), OsCatalog.shipped()));
 
         assertThat(steps(outline)).map(PlannedStep::id).containsSubsequence("cp-4/JoinControlPlane", "cp-3/ResetHost");
         assertThat(step(outline, "cp-1/CheckControlPlane/cp-3").inputs()).containsEntry("MEMBERS", "3");
@@ -119,7 +121,7 @@ class LeavingHostsTest {
     @Test
     void theHostThatTheApiIsReachedThroughStays() {
         var through = FEWER.toBuilder()
-                .apiEndpoint(new ApiEndpoint("192.0.2.13", 6443, List.of()))
+                .apiEndpoint(new ApiEndpoint("192.0.2.13", 6443, List.of(), "", null, null))
                 .build();
 
         assertThat(unknown(outline(through, facts(UpgradeExample.at("1.34.4"), ETCD))))
@@ -141,7 +143,7 @@ class LeavingHostsTest {
                 .map(host -> host.host().equals("w-1") ? ofAnotherCluster(host) : host)
                 .toList();
 
-        var outline = outline(FEWER, new ClusterFacts(hosts, seen.api()));
+        var outline = outline(FEWER, new ClusterFacts(hosts, seen.api(), FormerHosts.NONE));
 
         assertThat(leaving(outline)).contains("cp-3/ResetHost").doesNotContain("w-1/ResetHost");
         assertThat(unknown(outline))
@@ -172,7 +174,7 @@ class LeavingHostsTest {
 
     private static Outline outline(KubeOneCluster manifest, ClusterFacts facts) {
         var asked = DesiredCluster.of(manifest, Example.COMPONENTS)
-                .with(RunOptions.of(new RunKind.ApplyOptions(Set.of(), true)));
+                .with(RunOptions.of(new RunKind.ApplyOptions(Set.of(), true, false)));
         return new ApplyOperation().outline(ClusterView.of(asked, facts, OsCatalog.shipped()));
     }
 
@@ -188,7 +190,8 @@ class LeavingHostsTest {
                         .version("1.34.4")
                         .nodes(nodes)
                         .etcdMembers(etcd)
-                        .build());
+                        .build(),
+                FormerHosts.NONE);
     }
 
     private static NodeFacts atItsAddress(NodeFacts node) {

@@ -6,7 +6,9 @@ import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.PlannedStepBuilder;
+import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.scripts.Script;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +18,10 @@ import org.junit.jupiter.api.Test;
 
 class ScriptReportTest {
     private static final PlannedStep STEP = PlannedStepBuilder.builder()
+            .after(List.of())
+            .kind(StepKind.usualFor("Step"))
+            .subject(Subject.ofHost("cp-1"))
+            .differences(List.of())
             .id("cp-1/Step")
             .name("Step")
             .host("cp-1")

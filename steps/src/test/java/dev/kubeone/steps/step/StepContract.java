@@ -1,7 +1,7 @@
 package dev.kubeone.steps.step;
 
 import dev.kubeone.catalog.os.OsCatalog;
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.scripts.Script;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,15 +30,14 @@ public final class StepContract {
                 .map(folder -> folder.resolve(STEPS))
                 .toList();
         allSources = sources.stream().map(StepContract::allText).collect(Collectors.joining());
-        readByAnyScript = Operations.steps()
-                .flatMap(step -> readByScripts(step).stream())
-                .collect(Collectors.toUnmodifiableSet());
+        readByAnyScript =
+                Steps.all().flatMap(step -> readByScripts(step).stream()).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the variables that each script variant requires but the step does not provide. */
     public List<String> missing(Step<?> step) {
-        return variants((ScriptStep) step).stream()
-                .flatMap(variant -> missing(reads(step, variant), (ScriptStep) step).stream()
+        return variants((ScriptStep<?>) step).stream()
+                .flatMap(variant -> missing(reads(step, variant), (ScriptStep<?>) step).stream()
                         .map(name -> step.name() + " for " + variant + ": " + name))
                 .toList();
     }
@@ -59,7 +58,7 @@ public final class StepContract {
     }
 
     /** Returns the OS families and install methods that have a script for the step. Not all of them do. */
-    public List<String> variants(ScriptStep step) {
+    public List<String> variants(ScriptStep<?> step) {
         return Stream.concat(
                         OsCatalog.shipped().families().stream().map(family -> family.name()), Stream.of("binaries"))
                 .filter(variant -> step.script(variant).exists())
@@ -71,7 +70,11 @@ public final class StepContract {
         var variable = InputVariable.of(component);
         if (!variable.nested()) {
             var accessor = "inputs." + component.getName() + "()";
-            return read.contains(name(variable)) || source.contains(accessor) ? Stream.of() : Stream.of(name(variable));
+            var selectsScript = ScriptStep.OfFamily.class.isAssignableFrom(component.getDeclaringRecord())
+                    && component.getName().equals("family");
+            return selectsScript || read.contains(name(variable)) || source.contains(accessor)
+                    ? Stream.of()
+                    : Stream.of(name(variable));
         }
         // An input shared by several steps must be read by at least one of them.
         return Arrays.stream(variable.record().getRecordComponents())
@@ -86,7 +89,7 @@ public final class StepContract {
 
     private Set<String> readByScripts(Step<?> step) {
         var read = new HashSet<String>();
-        if (step instanceof ScriptStep scripted) {
+        if (step instanceof ScriptStep<?> scripted) {
             variants(scripted).forEach(variant -> {
                 var reads = reads(step, variant);
                 read.addAll(reads.required());
@@ -98,10 +101,10 @@ public final class StepContract {
     }
 
     private static ScriptReads reads(Step<?> step, String variant) {
-        return ScriptReads.of(((ScriptStep) step).script(variant).text());
+        return ScriptReads.of(((ScriptStep<?>) step).script(variant).text());
     }
 
-    static Set<String> missing(ScriptReads reads, ScriptStep step) {
+    static Set<String> missing(ScriptReads reads, ScriptStep<?> step) {
         var missing = new TreeSet<>(reads.required());
         missing.removeAll(always(step.environment()));
         missing.removeAll(step.secrets());

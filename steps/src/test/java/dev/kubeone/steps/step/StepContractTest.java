@@ -2,7 +2,7 @@ package dev.kubeone.steps.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,7 +16,7 @@ class StepContractTest {
 
     static List<Step<?>> steps() {
         var byName = new TreeMap<String, Step<?>>();
-        Operations.steps().forEach(step -> byName.put(step.name(), step));
+        Steps.all().forEach(step -> byName.put(step.name(), step));
         return List.copyOf(byName.values());
     }
 
@@ -147,13 +147,13 @@ class StepContractTest {
                         "UploadSnapshot",
                         "WriteFiles");
         // No longer planned, but kept so that waiting runs whose plan includes it can resume.
-        assertThat(Operations.step("DeployMetricsServer").name()).isEqualTo("DeployMetricsServer");
+        assertThat(Steps.named("DeployMetricsServer").name()).isEqualTo("DeployMetricsServer");
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("scripted")
     void everyVariableThatAScriptReadsIsGiven(Step<?> step) {
-        assertThat(CONTRACT.variants((ScriptStep) step)).isNotEmpty();
+        assertThat(CONTRACT.variants((ScriptStep<?>) step)).isNotEmpty();
         assertThat(CONTRACT.missing(step)).isEmpty();
     }
 
@@ -161,7 +161,7 @@ class StepContractTest {
     void detectsUnsetVariable() {
         var planted = ScriptReads.of("helper() {\n  echo \"$PLANTED\"\n}\nunused() { echo \"$OTHER\"; }\nhelper\n");
         assertThat(planted.required()).containsExactly("PLANTED");
-        assertThat(StepContract.missing(planted, (ScriptStep) scripted().get(0)))
+        assertThat(StepContract.missing(planted, (ScriptStep<?>) scripted().get(0)))
                 .containsExactly("PLANTED");
     }
 

@@ -2,7 +2,7 @@ package dev.kubeone.steps.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class StoredInputsTest {
                 .map(line -> List.of(line.split(" ")))
                 .collect(Collectors.toMap(words -> words.get(0), words -> words));
 
-        assertThat(Operations.steps()).allSatisfy(step -> {
+        assertThat(Steps.all()).allSatisfy(step -> {
             assertThat(stored).containsKey(step.name());
             assertThat(required(step.inputType()).toList()).as(step.name()).isSubsetOf(stored.get(step.name()));
         });

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.PlannedStep;
@@ -125,6 +126,6 @@ class OldReleasesTest {
                         .checks(List.of(CheckFact.of("packages.retiredSources", SOURCE)))
                         .build())
                 .toList();
-        return view.seeing(new ClusterFacts(hosts, view.facts().api()));
+        return view.seeing(new ClusterFacts(hosts, view.facts().api(), FormerHosts.NONE));
     }
 }

@@ -6,6 +6,7 @@ import dev.kubeone.activities.observe.ObservationActivitiesImpl;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
@@ -30,6 +31,7 @@ import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.planner.Operations;
+import dev.kubeone.steps.planner.Steps;
 import dev.kubeone.steps.secrets.Secrets;
 import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepClock;
@@ -39,6 +41,7 @@ import dev.kubeone.steps.step.StepTime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Installs the initial cluster of a rehearsal on simulated hosts by running the install steps sequentially. */
@@ -121,12 +124,14 @@ final class StartingCluster {
         var hosts = manifest.hosts().stream()
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
-        var api = look.observeApi(new ApiRequest(manifest, hosts, RunKind.INSTALL, files));
-        return new ClusterFacts(hosts, api);
+        var api = look.observeApi(new ApiRequest(manifest, hosts, RunKind.INSTALL, files, false, false, List.of()));
+        return new ClusterFacts(hosts, api, FormerHosts.NONE);
     }
 
     private void run(PlannedStep step) {
         var input = StepInputBuilder.builder()
+                .leftOut(List.of())
+                .workers(List.of())
                 .cluster(manifest.name())
                 .runId("before")
                 .fence(1)
@@ -136,7 +141,7 @@ final class StartingCluster {
                 .files(files.named())
                 .source(ObjectSource.of(step, manifest, files))
                 .build();
-        Operations.step(step.name()).run(new StepContext(input, services(), new Silent(time)));
+        Steps.named(step.name()).run(new StepContext(input, services(), new Silent(time)));
     }
 
     /** Install steps do not probe URLs. */

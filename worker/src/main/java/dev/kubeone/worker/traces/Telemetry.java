@@ -1,6 +1,6 @@
 package dev.kubeone.worker.traces;
 
-import dev.kubeone.workflows.http.Http;
+import dev.kubeone.transfer.http.Http;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;

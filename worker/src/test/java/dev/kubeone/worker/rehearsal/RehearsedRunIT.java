@@ -11,6 +11,7 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.helm.HelmTemplates;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
@@ -285,7 +286,8 @@ class RehearsedRunIT {
                 manifest.hosts().stream()
                         .map(host -> HostFacts.unreachable(host.displayName(), why))
                         .toList(),
-                ApiFacts.NONE);
+                ApiFacts.NONE,
+                FormerHosts.NONE);
         var request = request(RunKind.UPGRADE, manifest, "", List.of(), Map.of(), RunOptions.NONE);
 
         var rehearsal = rehearse(new RehearsalOrder(request, facts));
@@ -316,7 +318,10 @@ class RehearsedRunIT {
                 .map(host -> look.observeHost(new HostRequest(manifest, host)))
                 .toList();
         return new ClusterFacts(
-                hosts, look.observeApi(new ApiRequest(manifest, hosts, RunKind.UPGRADE, FileBundle.EMPTY)));
+                hosts,
+                look.observeApi(
+                        new ApiRequest(manifest, hosts, RunKind.UPGRADE, FileBundle.EMPTY, false, false, List.of())),
+                FormerHosts.NONE);
     }
 
     @Test
@@ -351,7 +356,7 @@ class RehearsedRunIT {
             Map<String, Long> usual,
             RunOptions options) {
         var request = request(kind, manifest, from, held, usual, options);
-        return rehearse(new RehearsalOrder(request, new ClusterFacts(List.of(), ApiFacts.NONE)));
+        return rehearse(new RehearsalOrder(request, new ClusterFacts(List.of(), ApiFacts.NONE, FormerHosts.NONE)));
     }
 
     private Rehearsal rehearse(RehearsalOrder order) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.model.backup.Backup;
+import dev.kubeone.model.stored.StoredJson;
 import dev.kubeone.sealing.age.AgeOutput;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,6 +32,7 @@ public final class BackupArchive {
 
     private static final int OWNER_ONLY = 0600;
     private static final JsonMapper JSON = JsonMapper.builder()
+            .addModule(new StoredJson())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(SerializationFeature.INDENT_OUTPUT)
             .build();

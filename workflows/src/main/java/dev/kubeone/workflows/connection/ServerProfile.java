@@ -2,7 +2,6 @@ package dev.kubeone.workflows.connection;
 
 import com.uber.m3.tally.NoopScope;
 import com.uber.m3.tally.Scope;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
 import dev.kubeone.model.failure.OperatorException;
@@ -72,12 +71,11 @@ public final class ServerProfile {
             return NamedStore.of(environment);
         } catch (IllegalArgumentException wrong) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "configure the payload store",
-                            "",
-                            String.valueOf(wrong.getMessage()),
-                            "correct the variable"),
+                    FailureKind.USAGE,
+                    "configure the payload store",
+                    "",
+                    String.valueOf(wrong.getMessage()),
+                    "correct the variable",
                     wrong);
         }
     }
@@ -143,12 +141,11 @@ public final class ServerProfile {
                 root = root.getCause();
             }
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.USAGE,
-                            "configure TLS for the Temporal server",
-                            "",
-                            FileFault.why(root),
-                            "check the files specified in TEMPORAL_TLS_… or in the profile"),
+                    FailureKind.USAGE,
+                    "configure TLS for the Temporal server",
+                    "",
+                    FileFault.why(root),
+                    "check the files specified in TEMPORAL_TLS_… or in the profile",
                     unusable);
         }
     }
@@ -171,13 +168,12 @@ public final class ServerProfile {
 
     private static OperatorException unreadable(Exception cause) {
         return new OperatorException(
-                new Failure(
-                        FailureKind.USAGE,
-                        "read the Temporal profile",
-                        "temporal.toml",
-                        String.valueOf(cause.getMessage()),
-                        "correct the file or the TEMPORAL_… variables, or specify a different file with"
-                                + " TEMPORAL_CONFIG_FILE"),
+                FailureKind.USAGE,
+                "read the Temporal profile",
+                "temporal.toml",
+                String.valueOf(cause.getMessage()),
+                "correct the file or the TEMPORAL_… variables, or specify a different file with"
+                        + " TEMPORAL_CONFIG_FILE",
                 cause);
     }
 }

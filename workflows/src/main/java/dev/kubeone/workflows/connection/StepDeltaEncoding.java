@@ -34,7 +34,7 @@ final class StepDeltaEncoding {
                 step.remove("reason");
             }
             // Every release derives a missing kind in this way.
-            if (planned.kind() == StepKind.ofOlder(planned.name())) {
+            if (planned.kind() == StepKind.usualFor(planned.name())) {
                 step.remove("kind");
             }
             var name = step.path(NAME).asText();

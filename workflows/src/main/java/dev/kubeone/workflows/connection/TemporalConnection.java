@@ -7,10 +7,13 @@ import dev.kubeone.workflows.payloads.PayloadStore;
 import dev.kubeone.workflows.tasks.TaskSigning;
 import dev.kubeone.workflows.trust.Signer;
 import dev.kubeone.workflows.trust.SigningClient;
+import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.workflowservice.v1.GetSystemInfoRequest;
+import io.temporal.api.workflowservice.v1.GetSystemInfoResponse;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
+import io.temporal.internal.retryer.GrpcRetryer;
 import io.temporal.serviceclient.OperatorServiceStubs;
 import io.temporal.serviceclient.OperatorServiceStubsOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -18,6 +21,7 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** A verified connection to a Temporal server, used by both the client and the worker. */
 public final class TemporalConnection implements AutoCloseable {
@@ -114,11 +118,20 @@ public final class TemporalConnection implements AutoCloseable {
                 .orElse(options);
     }
 
-    /** Returns "" only for the Java test server. */
+    /**
+     * Returns "" only for the Java test server. A server that is starting accepts connections before it serves calls, so a worker
+     * repeats the call.
+     */
     private static String serverVersion(WorkflowServiceStubs stubs, RpcDeadlines deadlines) {
-        return stubs.blockingStub()
-                .withDeadlineAfter(deadlines.first().toMillis(), TimeUnit.MILLISECONDS)
-                .getSystemInfo(GetSystemInfoRequest.getDefaultInstance())
+        var deadline = Deadline.after(deadlines.first().toMillis(), TimeUnit.MILLISECONDS);
+        Supplier<GetSystemInfoResponse> call = () ->
+                stubs.blockingStub().withDeadline(deadline).getSystemInfo(GetSystemInfoRequest.getDefaultInstance());
+        if (deadlines == RpcDeadlines.COMMAND) {
+            return call.get().getServerVersion();
+        }
+        var retries = new GrpcRetryer.GrpcRetryerOptions(deadlines.retries().validateBuildWithDefaults(), deadline);
+        return new GrpcRetryer(GetSystemInfoResponse.Capabilities::getDefaultInstance)
+                .retryWithResult(call::get, retries)
                 .getServerVersion();
     }
 

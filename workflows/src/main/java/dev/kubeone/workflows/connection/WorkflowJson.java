@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.google.protobuf.ByteString;
 import dev.kubeone.model.run.RunStatus;
+import dev.kubeone.model.stored.StoredJson;
 import dev.kubeone.workflows.payloads.LargePayloads;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.common.converter.DataConverter;
@@ -84,7 +85,8 @@ public final class WorkflowJson {
         var mapper = JacksonJsonPayloadConverter.newDefaultObjectMapper()
                 .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .setDefaultPropertyInclusion(Include.NON_NULL);
+                .setDefaultPropertyInclusion(Include.NON_NULL)
+                .registerModule(new StoredJson());
         MAY_BE_EMPTY.forEach(type -> mapper.configOverride(type)
                 .setInclude(JsonInclude.Value.construct(Include.NON_EMPTY, Include.ALWAYS))
                 .setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)));

@@ -3,6 +3,7 @@ package dev.kubeone.workflows.orchestration;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClosedPorts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.ApiRequest;
@@ -75,7 +76,7 @@ final class ClusterObservation {
         var facts = hosts.at(manifest.hosts(), this::awaited);
         var closed = closedPorts(facts);
         if (tryBrief && settled(facts) && brief.get().reachable()) {
-            var seen = withLeaving(new ClusterFacts(closed.get().addedTo(facts), brief.get()));
+            var seen = withLeaving(new ClusterFacts(closed.get().addedTo(facts), brief.get(), FormerHosts.NONE));
             var plan = plan(seen);
             if (plan.nothingToDo()
                     && plan.findings().isEmpty()

@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class ClusterRunWorkflow implements ClusterRun {
     private final RunRecord run;
-    private final Decisions decisions;
+    private final OperatorDecisions decisions;
     private final Publisher publisher;
     private final Notifier notifier;
 
     ClusterRunWorkflow(RunKind kind, RunRequest request) {
         run = new RunRecord(kind, request, shortRunId());
-        decisions = new Decisions(run);
+        decisions = new OperatorDecisions(run);
         publisher = new Publisher(run);
         notifier = new Notifier(
                 run, request.carried() == null ? "" : request.carried().notified());

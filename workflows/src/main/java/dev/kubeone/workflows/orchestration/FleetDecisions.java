@@ -7,7 +7,7 @@ import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.run.RunState;
 import java.util.List;
 
-/** Validates and applies the decisions about a rollout, as {@link Decisions} does for a run. */
+/** Validates and applies the decisions about a rollout, as {@link OperatorDecisions} does for a run. */
 final class FleetDecisions {
     private final FleetRecord fleet;
     private final DecisionLog log;

@@ -192,7 +192,7 @@ final class FleetMember {
                 });
     }
 
-    /** The summary of an older worker has no updates, and such a worker would refuse a run that lists any. */
+    /** A summary without updates limits none. */
     private List<String> updates() {
         var planned = planned().updates();
         return planned.isEmpty()

@@ -2,6 +2,7 @@ package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.RehearsalOrder;
 import dev.kubeone.model.messages.RehearsalRequest;
@@ -32,7 +33,7 @@ public final class RehearseWorkflowImpl implements RehearseWorkflow {
 
     private static ClusterFacts facts(RehearsalRequest request) {
         if (!request.from().isEmpty()) {
-            return new ClusterFacts(List.of(), ApiFacts.NONE);
+            return new ClusterFacts(List.of(), ApiFacts.NONE, FormerHosts.NONE);
         }
         var manifest = request.run().manifest();
         var observations = new HostObservations(new Targets(manifest));

@@ -1,13 +1,13 @@
 package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.failure.Failure;
+import dev.kubeone.model.fields.Limit;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.messages.CarriedRun;
 import dev.kubeone.model.messages.CarriedRunBuilder;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.model.plan.Lane;
-import dev.kubeone.model.plan.Limit;
 import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;

@@ -1,6 +1,5 @@
 package dev.kubeone.workflows.payloads;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import java.security.GeneralSecurityException;
@@ -52,12 +51,11 @@ final class EncryptedPayloads implements PayloadStore {
             return cipher.doFinal(bytes, from, bytes.length - from);
         } catch (GeneralSecurityException e) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.CREDENTIALS,
-                            "decrypt a payload of " + place.owner(),
-                            "",
-                            "it was encrypted with a different key or has been modified",
-                            "use the same KUBEONE_PAYLOADS_KEY on all clients and workers, then retry"),
+                    FailureKind.CREDENTIALS,
+                    "decrypt a payload of " + place.owner(),
+                    "",
+                    "it was encrypted with a different key or has been modified",
+                    "use the same KUBEONE_PAYLOADS_KEY on all clients and workers, then retry",
                     e);
         }
     }

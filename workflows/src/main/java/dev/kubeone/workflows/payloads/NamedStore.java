@@ -1,7 +1,7 @@
 package dev.kubeone.workflows.payloads;
 
-import dev.kubeone.workflows.stores.S3Store;
-import dev.kubeone.workflows.stores.StoreLocation;
+import dev.kubeone.transfer.stores.S3Store;
+import dev.kubeone.transfer.stores.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

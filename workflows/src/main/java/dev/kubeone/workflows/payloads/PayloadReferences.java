@@ -3,7 +3,6 @@ package dev.kubeone.workflows.payloads;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kubeone.model.digest.Sha256;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import io.temporal.api.common.v1.Payload;
@@ -74,12 +73,11 @@ final class PayloadReferences {
 
     private static OperatorException damaged(PayloadStore.Key key, String why, @Nullable Exception cause) {
         return new OperatorException(
-                new Failure(
-                        FailureKind.RUNTIME,
-                        "read a payload",
-                        key.owner(),
-                        why + " (" + key.sha256() + ")",
-                        "restore the store from a backup, or terminate the run and start it again"),
+                FailureKind.RUNTIME,
+                "read a payload",
+                key.owner(),
+                why + " (" + key.sha256() + ")",
+                "restore the store from a backup, or terminate the run and start it again",
                 cause);
     }
 }

@@ -2,8 +2,8 @@ package dev.kubeone.workflows.payloads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kubeone.workflows.stores.DirectoryStore;
-import dev.kubeone.workflows.stores.FileStore;
+import dev.kubeone.transfer.stores.DirectoryStore;
+import dev.kubeone.transfer.stores.FileStore;
 import java.io.InputStream;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

@@ -2,24 +2,18 @@ package dev.kubeone.workflows.schedules;
 
 import com.google.protobuf.Duration;
 import dev.kubeone.model.backup.ScheduledBackup;
-import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.secret.SudoPasswords;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
-import dev.kubeone.workflows.payloads.LargePayloads;
 import dev.kubeone.workflows.trust.ScheduleProofs;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.api.common.v1.WorkflowType;
-import io.temporal.api.enums.v1.ScheduleOverlapPolicy;
 import io.temporal.api.schedule.v1.ScheduleState;
 import io.temporal.api.taskqueue.v1.TaskQueue;
-import io.temporal.api.workflowservice.v1.DescribeScheduleResponse;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.converter.DataConverter;
-import io.temporal.common.converter.DataConverterException;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -27,7 +21,6 @@ import java.util.function.UnaryOperator;
 public final class BackupScheduleStore {
 
     private static final String RESET = "paused by a reset of the cluster";
-    private static final String TYPE = ScheduledBackupWorkflow.class.getSimpleName();
 
     private final ScheduleStore store;
     private final DataConverter converter;
@@ -44,34 +37,17 @@ public final class BackupScheduleStore {
     /** Returns a new schedule, unsigned and without times. */
     public StoredSchedule of(ScheduledBackup request, String taskQueue) {
         var cluster = request.manifest().name();
-        return new StoredSchedule(cluster, DescribeScheduleResponse.getDefaultInstance(), converter).with(schedule -> {
-            schedule.getPoliciesBuilder().setOverlapPolicy(ScheduleOverlapPolicy.SCHEDULE_OVERLAP_POLICY_SKIP);
-            schedule.getActionBuilder()
-                    .getStartWorkflowBuilder()
-                    .setWorkflowId(Names.backupSchedule(cluster))
-                    .setWorkflowType(WorkflowType.newBuilder().setName(TYPE))
-                    .setTaskQueue(TaskQueue.newBuilder().setName(taskQueue))
-                    .setWorkflowExecutionTimeout(Duration.newBuilder()
-                            .setSeconds(WorkflowTypes.SCHEDULED_BACKUP
-                                    .timeout()
-                                    .apply(request)
-                                    .toSeconds()))
-                    .setInput(encoded(request));
-        });
+        var empty = StoredSchedule.empty(cluster, Names.backupSchedule(cluster), taskQueue, converter);
+        var timeout = WorkflowTypes.SCHEDULED_BACKUP.timeout().apply(request);
+        return empty.withStart(start -> start.setWorkflowType(
+                        WorkflowType.newBuilder().setName(ScheduledBackupWorkflow.class.getSimpleName()))
+                .setWorkflowExecutionTimeout(Duration.newBuilder().setSeconds(timeout.toSeconds()))
+                .setInput(encoded(empty, request)));
     }
 
     /** Returns empty if another tool has changed the schedule to start something else. */
     public Optional<ScheduledBackup> request(StoredSchedule schedule) {
-        var start = schedule.schedule().getAction().getStartWorkflow();
-        if (!start.getWorkflowType().getName().equals(TYPE) || schedule.input().getPayloadsCount() != 1) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.ofNullable(converter.fromPayload(
-                    schedule.input().getPayloads(0), ScheduledBackup.class, ScheduledBackup.class));
-        } catch (DataConverterException notOurs) {
-            return Optional.empty();
-        }
+        return schedule.decoded(ScheduledBackupWorkflow.class, ScheduledBackup.class);
     }
 
     /** Changes the manifest of the cluster's schedule, if it has one, on behalf of a run. */
@@ -114,30 +90,20 @@ public final class BackupScheduleStore {
     private StoredSchedule following(StoredSchedule schedule, KubeOneCluster manifest, ScheduleProofs proofs) {
         var input = request(schedule)
                 .filter(request -> !request.manifest().equals(manifest))
-                .map(request -> encoded(request.with(manifest)));
+                .map(request -> encoded(schedule, request.with(manifest)));
         return input.map(next -> schedule.withHeader(proofs.countersignedBackup(
                                 schedule.cluster(), schedule.header(), schedule.input(), next))
-                        .with(changed -> changed.getActionBuilder()
-                                .getStartWorkflowBuilder()
-                                .setTaskQueue(TaskQueue.newBuilder()
+                        .withStart(start -> start.setTaskQueue(TaskQueue.newBuilder()
                                         .setName(Names.atSite(schedule.taskQueue(), manifest.site())))
                                 .setInput(next)))
                 .orElse(schedule);
     }
 
-    private Payloads encoded(ScheduledBackup request) {
-        var input = converter
-                .toPayloads(request.with(SudoPasswords.withoutPrompted(request.manifest())))
-                .orElseThrow();
-        if (input.getSerializedSize() > LargePayloads.MOST_INLINE) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
-                    "schedule backups",
-                    request.manifest().name(),
-                    "the manifest is " + input.getSerializedSize() / 1_000 + " KB, and the limit of a schedule is "
-                            + LargePayloads.MOST_INLINE / 1_000 + " KB",
-                    "run kubeone-client backup create from an external timer instead");
-        }
-        return input;
+    private static Payloads encoded(StoredSchedule schedule, ScheduledBackup request) {
+        return schedule.encoded(
+                request.with(SudoPasswords.withoutPrompted(request.manifest())),
+                "schedule backups",
+                "the manifest is %d KB",
+                "run kubeone-client backup create from an external timer instead");
     }
 }

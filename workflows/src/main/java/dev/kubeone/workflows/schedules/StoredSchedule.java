@@ -48,28 +48,36 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
      */
     public static StoredSchedule of(RunRequest run, String taskQueue, Instant now, DataConverter converter) {
         var cluster = run.manifest().name();
-        var empty = new StoredSchedule(cluster, DescribeScheduleResponse.getDefaultInstance(), converter);
-        return empty.with(schedule -> schedule.getPoliciesBuilder()
-                        .setOverlapPolicy(ScheduleOverlapPolicy.SCHEDULE_OVERLAP_POLICY_SKIP))
-                .withStart(start -> start.setWorkflowId(Names.schedule(cluster))
-                        .setTaskQueue(TaskQueue.newBuilder().setName(taskQueue))
-                        .setWorkflowTaskTimeout(
+        var empty = empty(cluster, Names.schedule(cluster), taskQueue, converter);
+        return empty.withStart(start -> start.setWorkflowTaskTimeout(
                                 Duration.newBuilder().setSeconds(Names.WORKFLOW_TASK_TIMEOUT.toSeconds()))
                         .setSearchAttributes(empty.attributes(run)))
                 .withRun(run, now);
     }
 
-    private Payloads encoded(ScheduledRequest request) {
+    /** A schedule whose firings do not overlap, and start nothing yet. */
+    static StoredSchedule empty(String cluster, String id, String taskQueue, DataConverter converter) {
+        return new StoredSchedule(cluster, DescribeScheduleResponse.getDefaultInstance(), converter)
+                .with(schedule -> schedule.getPoliciesBuilder()
+                        .setOverlapPolicy(ScheduleOverlapPolicy.SCHEDULE_OVERLAP_POLICY_SKIP))
+                .withStart(start -> start.setWorkflowId(id)
+                        .setTaskQueue(TaskQueue.newBuilder().setName(taskQueue)));
+    }
+
+    /**
+     * @param size the format of the sentence that states the request's size in KB
+     * @throws OperatorException of kind USAGE if the request is too large for a schedule
+     */
+    Payloads encoded(Object request, String what, String size, String instead) {
         var input = converter.toPayloads(request).orElseThrow();
         if (input.getSerializedSize() > LargePayloads.MOST_INLINE) {
             throw new OperatorException(
                     FailureKind.USAGE,
-                    "schedule reconciliation",
-                    request.run().manifest().name(),
-                    "manifest, addons and files are " + input.getSerializedSize() / 1_000
-                            + " KB when packed, and the limit of a schedule is " + LargePayloads.MOST_INLINE / 1_000
-                            + " KB",
-                    "run kubeone-client reconcile from an external timer instead; it accepts up to 32 MB");
+                    what,
+                    cluster,
+                    size.formatted(input.getSerializedSize() / 1_000) + ", and the limit of a schedule is "
+                            + LargePayloads.MOST_INLINE / 1_000 + " KB",
+                    instead);
         }
         return input;
     }
@@ -98,15 +106,18 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
 
     /** The input, decoded; empty if another tool has made this schedule start anything but its cluster's reconciliation. */
     public Optional<ScheduledRequest> request() {
-        if (!start().getWorkflowType().getName().equals(ScheduledReconcileWorkflow.class.getSimpleName())
-                || input().getPayloadsCount() != 1) {
+        return decoded(ScheduledReconcileWorkflow.class, ScheduledRequest.class)
+                .filter(request -> request.run() != null
+                        && cluster.equals(request.run().manifest().name()));
+    }
+
+    /** Empty if another tool has changed the schedule to start something else. */
+    <T> Optional<T> decoded(Class<?> workflow, Class<T> type) {
+        if (!start().getWorkflowType().getName().equals(workflow.getSimpleName()) || input().getPayloadsCount() != 1) {
             return Optional.empty();
         }
         try {
-            return Optional.ofNullable(converter.fromPayload(
-                            input().getPayloads(0), ScheduledRequest.class, ScheduledRequest.class))
-                    .filter(request -> request.run() != null && request.run().manifest() != null)
-                    .filter(request -> cluster.equals(request.run().manifest().name()));
+            return Optional.ofNullable(converter.fromPayload(input().getPayloads(0), type, type));
         } catch (DataConverterException notOurs) {
             return Optional.empty();
         }
@@ -158,7 +169,12 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
     public StoredSchedule withRun(RunRequest run, Instant now) {
         var request = new ScheduledRequest(run.withoutPromptedPassword(), RunSummary.line(RunKind.RECONCILE, run));
         return withStart(start -> {
-            start.setInput(encoded(request)).clearHeader();
+            start.setInput(encoded(
+                            request,
+                            "schedule reconciliation",
+                            "manifest, addons and files are %d KB when packed",
+                            "run kubeone-client reconcile from an external timer instead; it accepts up to 32 MB"))
+                    .clearHeader();
             start.getTaskQueueBuilder()
                     .setName(Names.atSite(taskQueue(), run.manifest().site()));
             start.getWorkflowTypeBuilder().setName(ScheduledReconcileWorkflow.class.getSimpleName());
@@ -200,7 +216,7 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
                 && start().getMemo().equals(other.start().getMemo());
     }
 
-    private StoredSchedule withStart(Consumer<NewWorkflowExecutionInfo.Builder> change) {
+    StoredSchedule withStart(Consumer<NewWorkflowExecutionInfo.Builder> change) {
         return with(schedule -> change.accept(schedule.getActionBuilder().getStartWorkflowBuilder()));
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
+import dev.kubeone.model.json.Json;
 import io.temporal.api.common.v1.Payload;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -72,11 +73,8 @@ record Proof(String statement, String namespace, String signature) {
     }
 
     static String json(Object value) {
-        try {
-            return JSON.writeValueAsString(value);
-        } catch (JsonProcessingException never) {
-            throw new IllegalStateException(never);
-        }
+
+        return Json.text(JSON, value);
     }
 
     static <T> T read(String json, Class<T> type) {

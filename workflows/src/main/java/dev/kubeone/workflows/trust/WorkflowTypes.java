@@ -56,22 +56,12 @@ import java.util.stream.Stream;
 public final class WorkflowTypes {
     private static final List<WorkflowDescriptor<?>> DECLARED = new ArrayList<>();
 
-    public static final WorkflowDescriptor<Void> WORKER_KEY = declare(
-            WorkerKeyWorkflow.class,
-            Void.class,
-            "worker-key",
-            always(Role.VIEW),
-            always(Duration.ofMinutes(2)),
-            always(Lock.NONE));
+    public static final WorkflowDescriptor<Void> WORKER_KEY =
+            declare(WorkerKeyWorkflow.class, Void.class, "worker-key", Role.VIEW, Duration.ofMinutes(2));
 
     /** It returns what the histories of runs show too. */
-    public static final WorkflowDescriptor<LookupRequest> LOOKUP = declare(
-            LookupWorkflow.class,
-            LookupRequest.class,
-            "lookup",
-            always(Role.VIEW),
-            always(Duration.ofMinutes(2)),
-            always(Lock.NONE));
+    public static final WorkflowDescriptor<LookupRequest> LOOKUP =
+            declare(LookupWorkflow.class, LookupRequest.class, "lookup", Role.VIEW, Duration.ofMinutes(2));
 
     /** A worker checks 50 hosts at a time, and waits ten seconds for one that is unreachable. */
     public static final WorkflowDescriptor<HealthRequest> HEALTH = declare(
@@ -83,21 +73,11 @@ public final class WorkflowTypes {
                     .plusMillis(250L * request.manifest().hosts().size()),
             always(Lock.NONE));
 
-    public static final WorkflowDescriptor<RehearsalRequest> REHEARSE = declare(
-            RehearseWorkflow.class,
-            RehearsalRequest.class,
-            "rehearsal",
-            always(Role.VIEW),
-            always(Duration.ofMinutes(10)),
-            always(Lock.NONE));
+    public static final WorkflowDescriptor<RehearsalRequest> REHEARSE =
+            declare(RehearseWorkflow.class, RehearsalRequest.class, "rehearsal", Role.VIEW, Duration.ofMinutes(10));
 
     public static final WorkflowDescriptor<CertificatesRequest> CERTIFICATES = declare(
-            CertificatesWorkflow.class,
-            CertificatesRequest.class,
-            "certificates",
-            always(Role.VIEW),
-            always(Duration.ofMinutes(5)),
-            always(Lock.NONE));
+            CertificatesWorkflow.class, CertificatesRequest.class, "certificates", Role.VIEW, Duration.ofMinutes(5));
 
     public static final WorkflowDescriptor<HostKeysRequest> HOST_KEYS = declare(
             HostKeysWorkflow.class,
@@ -115,54 +95,28 @@ public final class WorkflowTypes {
             always(Duration.ofMinutes(2)),
             request -> request.change() == MachinesRequest.Change.NONE ? Lock.NONE : Lock.MACHINES);
 
-    public static final WorkflowDescriptor<KubeconfigRequest> KUBECONFIG = declare(
-            KubeconfigWorkflow.class,
-            KubeconfigRequest.class,
-            "kubeconfig",
-            always(Role.ADMIN),
-            always(Duration.ofMinutes(2)),
-            always(Lock.NONE));
+    public static final WorkflowDescriptor<KubeconfigRequest> KUBECONFIG =
+            declare(KubeconfigWorkflow.class, KubeconfigRequest.class, "kubeconfig", Role.ADMIN, Duration.ofMinutes(2));
 
     public static final WorkflowDescriptor<ClientCertificateRequest> CLIENT_CERTIFICATE = declare(
             ClientCertificateWorkflow.class,
             ClientCertificateRequest.class,
             "client-certificate",
-            always(Role.ADMIN),
-            always(Duration.ofMinutes(2)),
-            always(Lock.NONE));
+            Role.ADMIN,
+            Duration.ofMinutes(2));
 
     public static final WorkflowDescriptor<PkiArchiveRequest> PKI_ARCHIVE = declare(
-            PkiArchiveWorkflow.class,
-            PkiArchiveRequest.class,
-            "pki-archive",
-            always(Role.ADMIN),
-            always(Duration.ofMinutes(2)),
-            always(Lock.NONE));
+            PkiArchiveWorkflow.class, PkiArchiveRequest.class, "pki-archive", Role.ADMIN, Duration.ofMinutes(2));
 
     /** Redaction cannot recognize every secret in a journal. */
-    public static final WorkflowDescriptor<SupportRequest> SUPPORT = declare(
-            SupportWorkflow.class,
-            SupportRequest.class,
-            "support",
-            always(Role.ADMIN),
-            always(Duration.ofMinutes(4)),
-            always(Lock.NONE));
+    public static final WorkflowDescriptor<SupportRequest> SUPPORT =
+            declare(SupportWorkflow.class, SupportRequest.class, "support", Role.ADMIN, Duration.ofMinutes(4));
 
-    public static final WorkflowDescriptor<ImportRequest> IMPORT = declare(
-            ImportWorkflow.class,
-            ImportRequest.class,
-            "import",
-            always(Role.ADMIN),
-            always(Duration.ofMinutes(5)),
-            always(Lock.NONE));
+    public static final WorkflowDescriptor<ImportRequest> IMPORT =
+            declare(ImportWorkflow.class, ImportRequest.class, "import", Role.ADMIN, Duration.ofMinutes(5));
 
-    public static final WorkflowDescriptor<EtcdStatusRequest> ETCD_STATUS = declare(
-            EtcdStatusWorkflow.class,
-            EtcdStatusRequest.class,
-            "etcd-status",
-            always(Role.VIEW),
-            always(Duration.ofMinutes(2)),
-            always(Lock.NONE));
+    public static final WorkflowDescriptor<EtcdStatusRequest> ETCD_STATUS =
+            declare(EtcdStatusWorkflow.class, EtcdStatusRequest.class, "etcd-status", Role.VIEW, Duration.ofMinutes(2));
 
     public static final WorkflowDescriptor<DisarmRequest> ETCD_DISARM = declare(
             EtcdDisarmWorkflow.class,
@@ -217,13 +171,8 @@ public final class WorkflowTypes {
             always(Lock.SCHEDULE));
 
     /** Runs start it as a child, which inherits their signature. */
-    public static final WorkflowDescriptor<RunNotice> NOTICE = declare(
-            NoticeWorkflow.class,
-            RunNotice.class,
-            "notice",
-            always(Role.OPERATE),
-            always(Duration.ZERO),
-            always(Lock.NONE));
+    public static final WorkflowDescriptor<RunNotice> NOTICE =
+            declare(NoticeWorkflow.class, RunNotice.class, "notice", Role.OPERATE, Duration.ZERO);
 
     /** Its runs inherit the signature, and need no approval of their own. */
     public static final WorkflowDescriptor<FleetRequest> FLEET = declare(
@@ -297,5 +246,11 @@ public final class WorkflowTypes {
 
     private static <I, V> Function<I, V> always(V value) {
         return any -> value;
+    }
+
+    /** For a workflow that locks nothing, and whose role and timeout do not depend on its input. */
+    private static <I> WorkflowDescriptor<I> declare(
+            Class<?> contract, Class<I> input, String prefix, Role role, Duration timeout) {
+        return declare(contract, input, prefix, always(role), always(timeout), always(Lock.NONE));
     }
 }

@@ -35,13 +35,13 @@ class ReleasedFormsTest {
 
     @Test
     void theOptionsOfAResetStayFlatFields() {
-        var options = RunOptions.of(new RunKind.ResetOptions(true, false));
+        var options = RunOptions.of(new RunKind.ResetOptions(true, false, false, false));
 
         assertThat(json(options)).isEqualTo("{\"removeBinaries\":true}");
         assertThat(read("{\"removeBinaries\": true, \"keepMachines\": false}", RunOptions.class))
                 .isEqualTo(options);
         assertThat(read("{\"keepMachines\": true}", RunOptions.class).as(RunKind.ResetOptions.class))
-                .isEqualTo(new RunKind.ResetOptions(false, true));
+                .isEqualTo(new RunKind.ResetOptions(false, true, false, false));
         assertThat(read("{}", RunOptions.class)).isEqualTo(RunOptions.NONE);
     }
 

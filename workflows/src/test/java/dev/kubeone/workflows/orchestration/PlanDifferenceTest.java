@@ -4,6 +4,7 @@ import static dev.kubeone.workflows.Example.lane;
 import static dev.kubeone.workflows.Example.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.plan.BatchPolicy;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.Plan;
@@ -12,7 +13,9 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.PlannedStepBuilder;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.Stage;
+import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.model.plan.StepPolicy;
+import dev.kubeone.model.plan.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -25,6 +28,10 @@ class PlanDifferenceTest {
         var now = plan(
                 List.of(Blocker.of("FreePorts", "cp-2", "port 6443 is taken", "free it")),
                 PlannedStepBuilder.builder()
+                        .after(List.of())
+                        .kind(StepKind.usualFor("B"))
+                        .subject(Subject.ofHost("cp-1"))
+                        .differences(List.of())
                         .id("cp-1/B")
                         .name("B")
                         .host("cp-1")
@@ -53,6 +60,9 @@ class PlanDifferenceTest {
 
     private static PlannedStep needed(Difference... differences) {
         return PlannedStepBuilder.builder()
+                .after(List.of())
+                .kind(StepKind.usualFor("A"))
+                .subject(Subject.ofHost("cp-1"))
                 .id("cp-1/A")
                 .name("A")
                 .host("cp-1")
@@ -83,6 +93,11 @@ class PlanDifferenceTest {
 
     private static Plan plan(List<Blocker> blockers, PlannedStep... steps) {
         return PlanBuilder.builder()
+                .action("")
+                .next(List.of())
+                .rollout(BatchPolicy.NONE)
+                .quarantined(Map.of())
+                .findings(List.of())
                 .kind(RunKind.INSTALL)
                 .cluster("demo")
                 .kubernetesVersion("1.34.4")

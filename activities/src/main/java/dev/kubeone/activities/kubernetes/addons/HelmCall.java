@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes.addons;
 
 import dev.kubeone.activities.kubernetes.api.ApiRelay;
-import dev.kubeone.activities.kubernetes.api.Kubeconfigs;
+import dev.kubeone.activities.kubernetes.api.KubeconfigTexts;
 import dev.kubeone.helm.HelmClient;
 import dev.kubeone.helm.HelmFailedException;
 import io.fabric8.kubernetes.client.Config;
@@ -22,7 +22,7 @@ final class HelmCall {
 
     static HelmCall start(Config config, Consumer<HelmClient> command) {
         var call = new HelmCall(new ApiRelay(URI.create(config.getMasterUrl())));
-        var helm = new HelmClient(Kubeconfigs.of(
+        var helm = new HelmClient(KubeconfigTexts.of(
                 new ConfigBuilder(config).withMasterUrl(call.relay.url()).build()));
         var thread = new Thread(() -> call.run(helm, command), "helm");
         thread.setDaemon(true);

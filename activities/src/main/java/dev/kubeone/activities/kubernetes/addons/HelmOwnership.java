@@ -1,10 +1,10 @@
 package dev.kubeone.activities.kubernetes.addons;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.activities.kubernetes.api.ApiNames;
 import dev.kubeone.activities.kubernetes.objects.Metadata;
+import dev.kubeone.model.json.Json;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
@@ -22,8 +22,6 @@ final class HelmOwnership {
 
     /** Selects the objects of all releases. */
     static final String SELECTOR = MANAGED_BY + "=" + HELM;
-
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final KubernetesClient client;
     private final Map<String, List<Revision>> current = new HashMap<>();
@@ -95,7 +93,7 @@ final class HelmOwnership {
     private static boolean isApplied(HasMetadata object, String part, String key) {
         return object.getMetadata().getManagedFields().stream()
                 .filter(entry -> ApiNames.MANAGER.equals(entry.getManager()))
-                .<JsonNode>map(entry -> JSON.valueToTree(entry.getFieldsV1()))
+                .<JsonNode>map(entry -> Json.MAPPER.valueToTree(entry.getFieldsV1()))
                 .anyMatch(fields -> fields.path("f:metadata").path("f:" + part).has("f:" + key));
     }
 }

@@ -1,9 +1,9 @@
 package dev.kubeone.activities.kubernetes.addons;
 
 import dev.kubeone.activities.kubernetes.objects.AnyName;
+import dev.kubeone.helm.DesiredRelease;
 import dev.kubeone.helm.HelmChart;
 import dev.kubeone.helm.HelmClient;
-import dev.kubeone.helm.HelmRelease;
 import dev.kubeone.steps.kubernetes.Pruned;
 import dev.kubeone.steps.kubernetes.Releases.Release;
 import dev.kubeone.steps.kubernetes.Releases.Transfers;
@@ -112,7 +112,7 @@ final class ReleaseDeployment implements HelmOperation.Work {
 
     @Override
     public void call(HelmClient helm) {
-        var wanted = new HelmRelease(
+        var wanted = new DesiredRelease(
                 release.namespace(), release.name(), chart, release.values(), release.waits(), release.timeout());
         if (installs) {
             helm.install(wanted);

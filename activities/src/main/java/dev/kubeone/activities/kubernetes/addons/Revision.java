@@ -1,7 +1,6 @@
 package dev.kubeone.activities.kubernetes.addons;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.activities.kubernetes.api.ApiNames;
 import dev.kubeone.activities.kubernetes.objects.Metadata;
@@ -9,6 +8,7 @@ import dev.kubeone.activities.kubernetes.objects.ObjectComparison;
 import dev.kubeone.catalog.objects.BadManifestException;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.objects.Manifests;
+import dev.kubeone.model.json.Json;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -39,7 +39,6 @@ final class Revision {
     private static final Set<String> OUR_MANAGERS = Set.of("java", ApiNames.MANAGER);
 
     private static final String DATA = "release";
-    private static final JsonMapper JSON = new JsonMapper();
     private static final String SEPARATOR = "\n---";
 
     private final Secret secret;
@@ -120,7 +119,10 @@ final class Revision {
     Optional<ManagedFieldsEntry> writer() {
         return secret.getMetadata().getManagedFields().stream()
                 .filter(entry -> entry.getFieldsV1() != null
-                        && JSON.valueToTree(entry.getFieldsV1()).path("f:data").has("f:" + DATA))
+                        && Json.MAPPER
+                                .valueToTree(entry.getFieldsV1())
+                                .path("f:data")
+                                .has("f:" + DATA))
                 .findFirst();
     }
 
@@ -205,7 +207,7 @@ final class Revision {
 
     /** The API server rejects it if the Secret has changed since it was read. */
     private String patch(ObjectNode changed, String status) {
-        var patch = JSON.createObjectNode();
+        var patch = Json.MAPPER.createObjectNode();
         patch.putObject("metadata")
                 .put("resourceVersion", secret.getMetadata().getResourceVersion())
                 .putObject("labels")
@@ -219,7 +221,7 @@ final class Revision {
         if (record == null) {
             try {
                 var stored = Base64.getDecoder().decode(secret.getData().getOrDefault(DATA, ""));
-                record = JSON.readValue(
+                record = Json.MAPPER.readValue(
                         new GZIPInputStream(
                                 new ByteArrayInputStream(Base64.getDecoder().decode(stored))),
                         ObjectNode.class);
@@ -235,7 +237,7 @@ final class Revision {
     private static String encode(ObjectNode changed) {
         var bytes = new ByteArrayOutputStream();
         try (var zipped = new GZIPOutputStream(bytes)) {
-            zipped.write(JSON.writeValueAsBytes(changed));
+            zipped.write(Json.MAPPER.writeValueAsBytes(changed));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -7,6 +7,7 @@ import dev.kubeone.activities.kubernetes.api.ApiNames;
 import dev.kubeone.activities.kubernetes.api.ConflictRetry;
 import dev.kubeone.activities.kubernetes.objects.IgnoredFields;
 import dev.kubeone.model.digest.Sha256;
+import dev.kubeone.model.fields.DurationText;
 import dev.kubeone.model.plan.Difference;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -16,11 +17,9 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +30,6 @@ final class KubeProxySettings {
 
     /** Pods read their configuration only at startup. Changing this annotation replaces them. */
     private static final String DIGEST = "kubeone.io/configuration";
-
-    /** Matches Go durations such as 1m0s. */
-    private static final Pattern DURATION = Pattern.compile("(?:(\\d+)h)?(?:(\\d+)m)?(?:(\\d+)s)?");
 
     private final KubernetesClient client;
 
@@ -185,11 +181,8 @@ final class KubeProxySettings {
     }
 
     private static boolean sameDuration(String one, String other) {
-        return !one.isEmpty()
-                && !other.isEmpty()
-                && DURATION.matcher(one).matches()
-                && DURATION.matcher(other).matches()
-                && Duration.parse("PT" + one).equals(Duration.parse("PT" + other));
+        var length = DurationText.parse(one);
+        return length.isPresent() && length.equals(DurationText.parse(other));
     }
 
     private static String text(JsonNode value) {

@@ -2,10 +2,10 @@ package dev.kubeone.activities.kubernetes.kubeadm;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.activities.kubernetes.api.ApiNames;
 import dev.kubeone.activities.kubernetes.objects.FieldOwners;
+import dev.kubeone.model.json.Json;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import java.util.List;
@@ -20,7 +20,6 @@ import java.util.Set;
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/">Server-Side Apply</a>
  */
 final class UnmanagedFields {
-    private static final JsonMapper JSON = new JsonMapper();
 
     /** KubeOne's fields are reapplied by separate steps. */
     private static final Set<String> NOT_OTHERS = Set.of("kubeadm", "kube-controller-manager", ApiNames.MANAGER);
@@ -39,7 +38,7 @@ final class UnmanagedFields {
         var kubeadm = sets(entries.stream()
                 .filter(entry -> entry.getManager().equals("kubeadm"))
                 .toList());
-        var ofOthers = JSON.createObjectNode();
+        var ofOthers = Json.MAPPER.createObjectNode();
         sets(entries.stream()
                         .filter(entry -> !NOT_OTHERS.contains(entry.getManager()))
                         .toList())
@@ -58,7 +57,7 @@ final class UnmanagedFields {
     private static List<JsonNode> sets(List<ManagedFieldsEntry> entries) {
         return entries.stream()
                 .filter(entry -> entry.getFieldsV1() != null)
-                .map(entry -> JSON.<JsonNode>valueToTree(entry.getFieldsV1()))
+                .map(entry -> Json.MAPPER.<JsonNode>valueToTree(entry.getFieldsV1()))
                 .toList();
     }
 
@@ -78,7 +77,7 @@ final class UnmanagedFields {
 
     private static Optional<JsonNode> fields(
             List<Map.Entry<String, JsonNode>> names, JsonNode value, List<JsonNode> theirs) {
-        var found = JSON.createObjectNode();
+        var found = Json.MAPPER.createObjectNode();
         for (var each : names) {
             var name = each.getKey().substring(2);
             // An upgrade sets new images for kubeadm's containers.
@@ -93,7 +92,7 @@ final class UnmanagedFields {
     /** Elements that are objects retain their key fields. */
     private static Optional<JsonNode> elements(
             List<Map.Entry<String, JsonNode>> keys, JsonNode value, List<JsonNode> theirs) {
-        var found = JSON.createArrayNode();
+        var found = Json.MAPPER.createArrayNode();
         for (var each : keys) {
             for (var element : value) {
                 if (FieldOwners.isFor(each.getKey(), element)) {
@@ -118,7 +117,7 @@ final class UnmanagedFields {
 
     private static JsonNode key(String of) {
         try {
-            return JSON.readTree(of.substring(2));
+            return Json.MAPPER.readTree(of.substring(2));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("invalid key in managedFields", e);
         }

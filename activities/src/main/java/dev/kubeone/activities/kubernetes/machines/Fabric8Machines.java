@@ -2,7 +2,7 @@ package dev.kubeone.activities.kubernetes.machines;
 
 import dev.kubeone.activities.kubernetes.api.ApiCalls;
 import dev.kubeone.activities.kubernetes.api.Pages;
-import dev.kubeone.activities.kubernetes.nodes.NodeMetadata;
+import dev.kubeone.activities.kubernetes.nodes.NodeMetadataEdit;
 import dev.kubeone.activities.kubernetes.objects.Fabric8Objects;
 import dev.kubeone.activities.kubernetes.objects.ObjectApply;
 import dev.kubeone.catalog.objects.KubeObject;
@@ -120,8 +120,8 @@ public record Fabric8Machines(ApiCalls api) implements Machines {
                             .patch(PatchContext.of(PatchType.JSON_MERGE), MACHINE_WITHOUT_DRAIN);
                 } else {
                     machine.joined()
-                            .ifPresent(
-                                    node -> new NodeMetadata(client, node.name()).set(Map.of(), WITHOUT_DRAIN, null));
+                            .ifPresent(node ->
+                                    new NodeMetadataEdit(client, node.name()).set(Map.of(), WITHOUT_DRAIN, null));
                 }
             }
         }

@@ -24,7 +24,7 @@ public record Fabric8Nodes(ApiCalls api) implements Nodes {
             String node, Map<String, String> labels, Map<String, String> annotations, @Nullable List<Taint> taints) {
         return api.call(
                 "set labels of node " + node,
-                client -> new NodeMetadata(client, node).set(labels, annotations, taints));
+                client -> new NodeMetadataEdit(client, node).set(labels, annotations, taints));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.kubeone.activities.kubernetes.nodes;
 
 import dev.kubeone.activities.kubernetes.api.Pages;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.kubernetes.ServingCertificate;
@@ -66,12 +65,12 @@ record ServingRequests(KubernetesClient client) {
     }
 
     private static void refuse(String node, String excess) {
-        throw new OperatorException(new Failure(
+        throw new OperatorException(
                 FailureKind.MANIFEST,
                 "approve the kubelet serving certificate",
                 node,
                 "the kubelet requested " + excess + ", which is not in the manifest for this host",
                 "add the name or address to the host in the manifest, or investigate the request from " + node
-                        + ": kubectl get csr"));
+                        + ": kubectl get csr");
     }
 }

@@ -1,9 +1,9 @@
 package dev.kubeone.activities.kubernetes.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.activities.kubernetes.api.ApiNames;
+import dev.kubeone.model.json.Json;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import java.util.Map;
@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/">Server-Side Apply</a>
  */
 final class AppliedFields {
-    private static final JsonMapper JSON = new JsonMapper();
 
     private AppliedFields() {}
 
@@ -36,7 +35,7 @@ final class AppliedFields {
                 .filter(entry ->
                         entry.getApiVersion().equals(wanted.path("apiVersion").asText()))
                 .findFirst()
-                .filter(entry -> identified(JSON.valueToTree(entry.getFieldsV1()), is, wanted))
+                .filter(entry -> identified(Json.MAPPER.valueToTree(entry.getFieldsV1()), is, wanted))
                 .isPresent();
     }
 

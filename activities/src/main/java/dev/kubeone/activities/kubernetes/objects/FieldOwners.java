@@ -2,8 +2,8 @@ package dev.kubeone.activities.kubernetes.objects;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.activities.kubernetes.api.ApiNames;
+import dev.kubeone.model.json.Json;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import java.util.List;
@@ -11,7 +11,6 @@ import java.util.Optional;
 
 /** Looks up the manager of a field in an object's managedFields. */
 public final class FieldOwners {
-    private static final JsonMapper JSON = new JsonMapper();
 
     private final List<ManagedFieldsEntry> entries;
     private final JsonNode object;
@@ -33,7 +32,7 @@ public final class FieldOwners {
                         entry.getSubresource() == null || entry.getSubresource().isEmpty())
                 .filter(entry -> !ApiNames.MANAGER.equals(entry.getManager()))
                 .filter(entry ->
-                        entry.getFieldsV1() != null && has(JSON.valueToTree(entry.getFieldsV1()), object, path))
+                        entry.getFieldsV1() != null && has(Json.MAPPER.valueToTree(entry.getFieldsV1()), object, path))
                 .map(ManagedFieldsEntry::getManager)
                 .findFirst();
     }
@@ -57,7 +56,7 @@ public final class FieldOwners {
     /** List elements are identified by their key fields or by their value. */
     public static boolean isFor(String key, JsonNode element) {
         try {
-            var identity = key.length() < 2 ? JSON.missingNode() : JSON.readTree(key.substring(2));
+            var identity = key.length() < 2 ? Json.MAPPER.missingNode() : Json.MAPPER.readTree(key.substring(2));
             return key.startsWith("v:")
                     ? identity.equals(element)
                     : key.startsWith("k:")

@@ -2,21 +2,21 @@ package dev.kubeone.activities.kubernetes.pods;
 
 import dev.kubeone.activities.kubernetes.api.ApiCalls;
 import dev.kubeone.steps.kubernetes.pods.GateJobs;
-import dev.kubeone.steps.kubernetes.pods.JobRun;
+import dev.kubeone.steps.kubernetes.pods.KubernetesJobRun;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** Runs the Jobs that gate a run. */
 public record Fabric8Jobs(ApiCalls api) implements GateJobs {
     @Override
-    public JobRun start(String namespace, String cronJob, String name) {
+    public KubernetesJobRun start(String namespace, String cronJob, String name) {
         return api.call(
                 "start a Job from CronJob " + namespace + "/" + cronJob,
                 client -> new JobsFromCronJobs(client, namespace).start(cronJob, name, UnaryOperator.identity()));
     }
 
     @Override
-    public JobRun startHook(String namespace, String cronJob, String name, Map<String, String> variables) {
+    public KubernetesJobRun startHook(String namespace, String cronJob, String name, Map<String, String> variables) {
         return api.call(
                 "start a Job from CronJob " + namespace + "/" + cronJob,
                 client -> new JobsFromCronJobs(client, namespace)
@@ -36,7 +36,7 @@ public record Fabric8Jobs(ApiCalls api) implements GateJobs {
     }
 
     @Override
-    public JobRun find(String namespace, String name) {
+    public KubernetesJobRun find(String namespace, String name) {
         return api.call(
                 "check Job " + namespace + "/" + name, client -> new JobsFromCronJobs(client, namespace).check(name));
     }

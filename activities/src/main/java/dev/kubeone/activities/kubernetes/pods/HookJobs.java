@@ -1,7 +1,7 @@
 package dev.kubeone.activities.kubernetes.pods;
 
 import dev.kubeone.model.manifest.Hooks;
-import dev.kubeone.steps.kubernetes.pods.JobRun;
+import dev.kubeone.steps.kubernetes.pods.KubernetesJobRun;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -39,7 +39,7 @@ final class HookJobs {
     }
 
     /** Returns how a failed Job exited, if it is a hook and its pod still exists. */
-    static Optional<JobRun> exit(KubernetesClient client, Job job) {
+    static Optional<KubernetesJobRun> exit(KubernetesClient client, Job job) {
         if (!job.getMetadata().getLabels().containsKey(LABEL)) {
             return Optional.empty();
         }
@@ -56,9 +56,9 @@ final class HookJobs {
                 .map(ContainerStateTerminated::getExitCode)
                 .filter(code -> code != 0)
                 .min(Comparator.comparing(code -> code == Hooks.NOT_YET))
-                .map(code -> new JobRun(
+                .map(code -> new KubernetesJobRun(
                         job.getMetadata().getName(),
-                        code == Hooks.NOT_YET ? JobRun.State.NOT_YET : JobRun.State.FAILED,
+                        code == Hooks.NOT_YET ? KubernetesJobRun.State.NOT_YET : KubernetesJobRun.State.FAILED,
                         "its pod exited with code " + code));
     }
 }

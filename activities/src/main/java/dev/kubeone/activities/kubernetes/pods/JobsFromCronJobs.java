@@ -2,7 +2,7 @@ package dev.kubeone.activities.kubernetes.pods;
 
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
-import dev.kubeone.steps.kubernetes.pods.JobRun;
+import dev.kubeone.steps.kubernetes.pods.KubernetesJobRun;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
@@ -27,7 +27,7 @@ final class JobsFromCronJobs {
     }
 
     /** Attaches to the first Job in a numbered sequence that has not failed, and creates it if it does not exist. */
-    JobRun start(String cronJob, String name, UnaryOperator<Job> change) {
+    KubernetesJobRun start(String cronJob, String name, UnaryOperator<Job> change) {
         for (var n = 1; n <= MOST; n++) {
             var found = find(name + "-" + n);
             if (found.isEmpty()) {
@@ -35,7 +35,7 @@ final class JobsFromCronJobs {
                         .create());
             }
             var run = run(found.get());
-            if (run.state() != JobRun.State.FAILED) {
+            if (run.state() != KubernetesJobRun.State.FAILED) {
                 return run;
             }
         }
@@ -48,8 +48,10 @@ final class JobsFromCronJobs {
     }
 
     /** Returns the Job's state. A deleted Job counts as failed. */
-    JobRun check(String name) {
-        return find(name).map(this::run).orElseGet(() -> new JobRun(name, JobRun.State.FAILED, "it was deleted"));
+    KubernetesJobRun check(String name) {
+        return find(name)
+                .map(this::run)
+                .orElseGet(() -> new KubernetesJobRun(name, KubernetesJobRun.State.FAILED, "it was deleted"));
     }
 
     private Optional<Job> find(String name) {
@@ -95,21 +97,22 @@ final class JobsFromCronJobs {
         return found;
     }
 
-    private JobRun run(Job job) {
+    private KubernetesJobRun run(Job job) {
         var name = job.getMetadata().getName();
         var failed = condition(job, "Failed");
         if (failed.isPresent()) {
             return HookJobs.exit(client, job)
-                    .orElseGet(() -> new JobRun(
+                    .orElseGet(() -> new KubernetesJobRun(
                             name,
-                            JobRun.State.FAILED,
+                            KubernetesJobRun.State.FAILED,
                             failed.get().getReason() + ": " + failed.get().getMessage()));
         }
         var status = job.getStatus();
         var active = status == null || status.getActive() == null ? 0 : status.getActive();
         return condition(job, "Complete").isPresent()
-                ? new JobRun(name, JobRun.State.SUCCEEDED, "")
-                : new JobRun(name, JobRun.State.RUNNING, active + (active == 1 ? " pod" : " pods") + " active");
+                ? new KubernetesJobRun(name, KubernetesJobRun.State.SUCCEEDED, "")
+                : new KubernetesJobRun(
+                        name, KubernetesJobRun.State.RUNNING, active + (active == 1 ? " pod" : " pods") + " active");
     }
 
     private static Optional<JobCondition> condition(Job job, String type) {

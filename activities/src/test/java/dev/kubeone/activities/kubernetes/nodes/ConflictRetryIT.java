@@ -47,7 +47,7 @@ class ConflictRetryIT {
                 }
             });
 
-            var metadata = new NodeMetadata(client, NODE);
+            var metadata = new NodeMetadataEdit(client, NODE);
             for (var change = 0; change < CHANGES; change++) {
                 metadata.set(
                         Map.of("change", "n" + change), Map.of(), List.of(new Taint("ours" + change, "", "NoExecute")));

@@ -1,6 +1,5 @@
 package dev.kubeone.steps.addons.objects;
 
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.FileBundle;
@@ -33,13 +32,7 @@ final class AddonBundles {
             return files(unzipped(in));
         } catch (IOException e) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.MANIFEST,
-                            "unpack the addons",
-                            "",
-                            "the bundle is corrupt",
-                            "start the run again"),
-                    e);
+                    FailureKind.MANIFEST, "unpack the addons", "", "the bundle is corrupt", "start the run again", e);
         }
     }
 

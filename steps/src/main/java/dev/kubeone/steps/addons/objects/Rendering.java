@@ -11,7 +11,6 @@ import dev.kubeone.manifests.templates.TemplateInputs;
 import dev.kubeone.manifests.templates.Templates;
 import dev.kubeone.manifests.templates.UserAddon;
 import dev.kubeone.model.components.WantedComponents;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -111,12 +110,11 @@ record Rendering(
 
     private static OperatorException bad(String what, String path, RuntimeException e) {
         return new OperatorException(
-                new Failure(
-                        FailureKind.MANIFEST,
-                        what,
-                        path,
-                        String.valueOf(e.getMessage()),
-                        "fix the file or its parameters, then start the run again"),
+                FailureKind.MANIFEST,
+                what,
+                path,
+                String.valueOf(e.getMessage()),
+                "fix the file or its parameters, then start the run again",
                 e);
     }
 }

@@ -2,7 +2,6 @@ package dev.kubeone.steps.etcd.data;
 
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.Hosts;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.etcd.report.ListEntry;
@@ -57,8 +56,7 @@ public final class MemberDataReader {
                                             .run(command))));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(
-                    new Failure(FailureKind.RUNTIME, "check etcd", "", "the worker is stopping", "retry"), e);
+            throw new OperatorException(FailureKind.RUNTIME, "check etcd", "", "the worker is stopping", "retry", e);
         }
     }
 

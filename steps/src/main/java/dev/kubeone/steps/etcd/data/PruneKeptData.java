@@ -1,23 +1,18 @@
 package dev.kubeone.steps.etcd.data;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Deletes old copies of etcd's data, and checks the space for the new ones before anything stops. */
-public final class PruneKeptData implements Step<PruneKeptData.Inputs>, ScriptStep {
+@Does("prune old etcd data and check the disk space")
+@Uses("etcd/data/kept.sh")
+public final class PruneKeptData implements ScriptStep<PruneKeptData.Inputs> {
     public record Inputs(String work, String kept, long snapshotBytes, boolean survivor) {}
-
-    @Override
-    public String title() {
-        return "prune old etcd data and check the disk space";
-    }
 
     public Optional<PlannedStep> beforeRestore(HostView host, Replacement replacement, long snapshotBytes) {
         return planned(host, replacement, snapshotBytes, false);
@@ -39,15 +34,5 @@ public final class PruneKeptData implements Step<PruneKeptData.Inputs>, ScriptSt
                 .attempts(3)
                 .skippable()
                 .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("etcd/data/kept.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

@@ -1,24 +1,19 @@
 package dev.kubeone.steps.etcd.data;
 
-import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Step;
-import dev.kubeone.steps.step.StepContext;
+import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Stops a control plane that is not part of the new etcd cluster, so that it can only return by joining. */
-public final class RetireMember implements Step<RetireMember.Inputs>, ScriptStep {
+@Does("stop the former etcd member permanently")
+@Uses("etcd/data/stop.sh")
+public final class RetireMember implements ScriptStep<RetireMember.Inputs> {
 
     public record Inputs(String node, String kept) {}
-
-    @Override
-    public String title() {
-        return "stop the former etcd member permanently";
-    }
 
     public Optional<PlannedStep> planned(HostView host, Replacement replacement) {
         return Need.of(
@@ -30,15 +25,5 @@ public final class RetireMember implements Step<RetireMember.Inputs>, ScriptStep
                 .skippable()
                 .mayInterrupt()
                 .planned();
-    }
-
-    @Override
-    public Script script(String variant) {
-        return Script.of(getClass()).with("etcd/data/stop.sh");
-    }
-
-    @Override
-    public StepResult run(StepContext context, Inputs inputs) {
-        return context.runJob(script(""), inputs);
     }
 }

@@ -2,7 +2,7 @@ package dev.kubeone.steps.etcd.report;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.kubeone.model.json.Json;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,16 +11,14 @@ import java.util.stream.StreamSupport;
 /** The conventions of etcd's JSON. */
 public final class EtcdJson {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
-
     private EtcdJson() {}
 
     /** Returns a missing node if the text is not JSON. Callers report that as a response without the expected fields. */
     public static JsonNode parse(String text) {
         try {
-            return JSON.readTree(text);
+            return Json.MAPPER.readTree(text);
         } catch (JsonProcessingException notJson) {
-            return JSON.missingNode();
+            return Json.MAPPER.missingNode();
         }
     }
 

@@ -3,27 +3,18 @@ package dev.kubeone.steps.etcd.space;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.PlannedStep;
-import dev.kubeone.model.plan.StepKind;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Proves that etcd accepts writes again. */
+@Does(value = "check that etcd accepts writes", gate = true)
 public final class CheckEtcdWrites implements ClusterStep<CheckEtcdWrites.Inputs> {
 
     public record Inputs() {}
-
-    @Override
-    public String title() {
-        return "check that etcd accepts writes";
-    }
-
-    @Override
-    public StepKind kind() {
-        return StepKind.GATE;
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

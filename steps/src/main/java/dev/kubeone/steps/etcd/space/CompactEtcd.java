@@ -4,19 +4,16 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 
 /** Discards the old revisions of a full etcd. The API server's own compaction needs a write, so it fails meanwhile. */
+@Does("compact etcd")
 public final class CompactEtcd implements ClusterStep<CompactEtcd.Inputs> {
 
     public record Inputs() {}
-
-    @Override
-    public String title() {
-        return "compact etcd";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

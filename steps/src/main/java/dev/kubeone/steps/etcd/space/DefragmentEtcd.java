@@ -4,6 +4,7 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.ArrayList;
@@ -14,14 +15,10 @@ import java.util.Optional;
  * Defragments the members of a full etcd one at a time. The order is chosen when the step runs, because the leader,
  * which is last, can change after the plan was approved.
  */
+@Does("defragment etcd, one member at a time")
 public final class DefragmentEtcd implements ClusterStep<DefragmentEtcd.Inputs> {
 
     public record Inputs() {}
-
-    @Override
-    public String title() {
-        return "defragment etcd, one member at a time";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

@@ -5,20 +5,17 @@ import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Disarms the NOSPACE alarms once the database is below its quota. Never disarms a CORRUPT alarm. */
+@Does("disarm the NOSPACE alarm")
 public final class DisarmEtcd implements ClusterStep<DisarmEtcd.Inputs> {
 
     public record Inputs() {}
-
-    @Override
-    public String title() {
-        return "disarm the NOSPACE alarm";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {

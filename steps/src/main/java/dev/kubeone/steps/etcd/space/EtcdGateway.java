@@ -5,7 +5,6 @@ import dev.kubeone.hosts.CommandResult;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.model.etcd.EtcdStatus;
 import dev.kubeone.model.etcd.MemberStatus;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
@@ -47,8 +46,7 @@ public final class EtcdGateway {
                     .status(cluster);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(
-                    new Failure(FailureKind.RUNTIME, "check etcd", "", "the worker is stopping", "retry"), e);
+            throw new OperatorException(FailureKind.RUNTIME, "check etcd", "", "the worker is stopping", "retry", e);
         }
     }
 

@@ -11,18 +11,18 @@ public interface GateJobs {
      *
      * @param name the prefix of the Job's name
      */
-    JobRun start(String namespace, String cronJob, String name);
+    KubernetesJobRun start(String namespace, String cronJob, String name);
 
     /**
-     * Like {@link #start}, for a Job whose pod runs once and can report {@link JobRun.State#NOT_YET}.
+     * Like {@link #start}, for a Job whose pod runs once and can report {@link KubernetesJobRun.State#NOT_YET}.
      *
      * @param variables added to the environment of all containers
      */
-    JobRun startHook(String namespace, String cronJob, String name, Map<String, String> variables);
+    KubernetesJobRun startHook(String namespace, String cronJob, String name, Map<String, String> variables);
 
     /** Deletes a Job and its pods, if it exists. */
     void delete(String namespace, String name);
 
     /** Returns the status of a Job. */
-    JobRun find(String namespace, String name);
+    KubernetesJobRun find(String namespace, String name);
 }

@@ -9,7 +9,6 @@ import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.losses.LostSettings;
 import dev.kubeone.steps.nodes.Quarantine;
-import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
@@ -50,17 +49,12 @@ public final class AdoptOperation implements Operation {
         return adoptHosts();
     }
 
-    @Override
-    public Completion completion(ClusterView view) {
-        return Completion.CONVERGED;
-    }
-
     /** One marked control plane makes the cluster usable, so no host is marked before all have recorded their configuration. */
     public static Phase adoptHosts() {
         var backup = new TakeBackup();
         var settings = new InheritSettings();
         var ownership = new RecordOwnership();
-        return Phase.of("adopt the hosts", List.of(backup, settings, ownership), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             if (Ownership.isForeign(view)) {
                 outline.stage("Back up the cluster")
                         .lane("cluster")

@@ -4,7 +4,6 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.drain.LocalVolumes;
 import dev.kubeone.steps.endpoint.PreviousEndpoints;
 import dev.kubeone.steps.nodes.Quarantine;
-import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.operation.install.InstallOperation;
@@ -59,11 +58,6 @@ public final class ApplyOperation implements Operation {
     @Override
     public Phase phases() {
         return ApplyPhases.all();
-    }
-
-    @Override
-    public Completion completion(ClusterView view) {
-        return Completion.CONVERGED;
     }
 
     @Override

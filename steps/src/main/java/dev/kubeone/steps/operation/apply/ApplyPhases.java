@@ -17,7 +17,6 @@ import dev.kubeone.steps.sequence.ComponentChecks;
 import dev.kubeone.steps.sequence.Drift;
 import dev.kubeone.steps.sequence.EndpointChange;
 import dev.kubeone.steps.sequence.MachineStages;
-import java.util.List;
 import java.util.Optional;
 
 /** Converges a cluster to its manifest in one plan. */
@@ -27,7 +26,6 @@ final class ApplyPhases {
     /** The upgrade precedes the joins, because a kubelet must not be newer than an API server. */
     static Phase all() {
         var converge = Phase.group(
-                "converge",
                 Repair.repairNodes(),
                 BundlePhases.pushBundle().when(ApplyPhases::mayAdopt),
                 EndpointChange.changeEndpoint(),
@@ -46,7 +44,7 @@ final class ApplyPhases {
                 JoiningHosts.checkJoined(),
                 ComponentChecks.checkDeployed(),
                 HostRemoval.removeHosts(),
-                Phase.viewing("leave out the hosts that have left", ClusterView::staying),
+                Phase.viewing(ClusterView::staying),
                 AfterOutage.awaitWorkloads(ApplyPhases::outage),
                 BundlePhases.pruneBundle(),
                 reportFindings());
@@ -71,7 +69,7 @@ final class ApplyPhases {
 
     /** Findings describe what was observed, apart from what the run repairs or joins. */
     private static Phase reportFindings() {
-        return Phase.of("report the findings", List.of(), (predicted, outline) -> {
+        return Phase.of((predicted, outline) -> {
             var view = new Repair(outline.observed()).after();
             ClusterFindings.of(view.joining().isEmpty() ? view : view.nodes().without(view.standIns()))
                     .forEach(outline::found);

@@ -9,10 +9,7 @@ import dev.kubeone.steps.balancer.ConfigureBalancer;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.drain.CordonNode;
 import dev.kubeone.steps.drain.DrainNode;
-import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.firewall.ConfigureFirewall;
-import dev.kubeone.steps.index.Features;
-import dev.kubeone.steps.network.CheckNetworkPolicy;
 import dev.kubeone.steps.nodes.RemoveNode;
 import dev.kubeone.steps.nodes.WorkerGroups;
 import dev.kubeone.steps.operation.OutlineBuilder;
@@ -23,7 +20,6 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.sequence.ComponentChecks;
 import dev.kubeone.steps.sequence.LeavingHosts;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.workloads.BatchGates;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,16 +59,13 @@ final class HostRemoval {
      * room on the nodes that leave.
      */
     static Phase cordonFirst() {
-        return phase(
-                        "cordon the nodes that leave",
-                        List.of(CORDON),
-                        removal -> removal.outline
-                                .stage(CORDON_STAGE)
-                                .eachHost(
-                                        removal.removed.stream()
-                                                .filter(HostView::member)
-                                                .toList(),
-                                        host -> CORDON.needed(removal.view, host)))
+        return phase(removal -> removal.outline
+                        .stage(CORDON_STAGE)
+                        .eachHost(
+                                removal.removed.stream()
+                                        .filter(HostView::member)
+                                        .toList(),
+                                host -> CORDON.needed(removal.view, host)))
                 .when(view -> view.joining().isEmpty()
                         && view.workers().size() > 1
                         && (Needs.of(view).upgrades()
@@ -81,29 +74,19 @@ final class HostRemoval {
 
     /** Precedes the joins. The leaving hosts work with the new ones until they are gone. */
     static Phase prepareRemovals() {
-        return phase("prepare the removals", List.of(FIREWALL, BALANCER), HostRemoval::prepare)
-                .using(WORKLOADS.steps())
-                .sharing(List.of(BACKUP));
+        return phase(HostRemoval::prepare).sharingSteps();
     }
 
     /** Follows the joins of the worker nodes. */
     static Phase removeHosts() {
         return Phase.group(
-                "remove the hosts",
-                phase(
-                                "exchange the control planes",
-                                List.of(CORDON, DRAIN, RESET, REMOVE_NODE, new CheckNetworkPolicy()),
-                                HostRemoval::exchangeControlPlanes)
-                        .using(JoiningHosts.JOIN_PREPARED)
-                        .using(WORKLOADS.steps())
-                        .sharing(Features.onHosts(HostPhase.MEMBER)),
-                phase("remove the worker nodes", List.of(DRAIN, RESET, REMOVE_NODE), HostRemoval::removeWorkers)
-                        .using(WORKLOADS.steps()),
-                phase("update the hosts that stay", List.of(FIREWALL, BALANCER), HostRemoval::updateOthers));
+                phase(HostRemoval::exchangeControlPlanes).sharingSteps(),
+                phase(HostRemoval::removeWorkers),
+                phase(HostRemoval::updateOthers));
     }
 
-    private static Phase phase(String name, List<Step<?>> steps, Consumer<HostRemoval> stages) {
-        return Phase.of(name, steps, (view, outline) -> stages.accept(new HostRemoval(view, outline)))
+    private static Phase phase(Consumer<HostRemoval> stages) {
+        return Phase.of((view, outline) -> stages.accept(new HostRemoval(view, outline)))
                 .when(view -> !new LeavingHosts(view).removed().isEmpty());
     }
 

@@ -8,7 +8,6 @@ import dev.kubeone.steps.losses.NewerComponents;
 import dev.kubeone.steps.network.PodNetworkPlanned;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.nodes.RenamedHosts;
-import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
@@ -28,11 +27,6 @@ public final class InstallOperation implements Operation {
     @Override
     public Phase phases() {
         return InstallPhases.all();
-    }
-
-    @Override
-    public Completion completion(ClusterView view) {
-        return Completion.CONVERGED;
     }
 
     @Override

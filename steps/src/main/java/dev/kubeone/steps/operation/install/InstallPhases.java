@@ -9,8 +9,7 @@ import dev.kubeone.steps.bundle.BundlePhases;
 import dev.kubeone.steps.cloud.CheckCloudNodes;
 import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.feature.HostPhase;
-import dev.kubeone.steps.index.Features;
-import dev.kubeone.steps.network.CheckNetworkPolicy;
+import dev.kubeone.steps.index.FeatureIndex;
 import dev.kubeone.steps.network.CheckPodNetwork;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.packages.PullImages;
@@ -21,7 +20,6 @@ import dev.kubeone.steps.sequence.ClusterFindings;
 import dev.kubeone.steps.sequence.ComponentChecks;
 import dev.kubeone.steps.sequence.Drift;
 import dev.kubeone.steps.sequence.MachineStages;
-import dev.kubeone.steps.step.Step;
 import java.util.List;
 
 /** Creates a cluster or completes its installation. The features define the steps, and this class defines their order. */
@@ -35,7 +33,6 @@ public final class InstallPhases {
     /** Existing nodes are configured before the joins, because new ones inherit the cluster's configuration. */
     public static Phase with(Phase joinHosts, Phase last) {
         var install = Phase.group(
-                "install",
                 Drift.fixEveryKind(),
                 BundlePhases.pushBundle(),
                 Drift.configureNodes(observed -> false),
@@ -57,13 +54,10 @@ public final class InstallPhases {
 
     /** Images are pulled until a host has joined, so that step would never be up to date. */
     private static Phase prepareHosts() {
-        var steps = Features.onHosts(HostPhase.PREPARE).stream()
+        var steps = FeatureIndex.onHosts(HostPhase.PREPARE).stream()
                 .filter(step -> !(step instanceof PullImages))
                 .toList();
-        return Phase.of(
-                "prepare the hosts",
-                steps,
-                (view, outline) -> outline.stage("Prepare hosts").eachHost(view, view.joining(), steps));
+        return Phase.of((view, outline) -> outline.stage("Prepare hosts").eachHost(view, view.joining(), steps));
     }
 
     /** Checks the whole cluster after any change, because the run may resume an earlier install. */
@@ -72,8 +66,7 @@ public final class InstallPhases {
         var readiness = new CheckReadiness();
         var components = new CheckComponents();
         var network = new CheckPodNetwork();
-        var steps = List.<Step<?>>of(cloudNodes, readiness, components, network, new CheckNetworkPolicy());
-        return Phase.of("check the cluster", steps, (view, outline) -> {
+        return Phase.of((view, outline) -> {
             if (!outline.isEmpty() || !view.servingHosts().stream().allMatch(InstallPhases::ready)) {
                 var stage = outline.stage("Check the cluster");
                 stage.lane("cluster")
@@ -89,7 +82,7 @@ public final class InstallPhases {
     /** The run that finishes an install takes the backup, whichever began it. */
     private static Phase backUp() {
         var backup = new TakeBackup();
-        return Phase.of("back up the new cluster", List.of(backup), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var observed = outline.observed();
             var isNew = observed.toInitialise().isPresent()
                     || new ObservedRecord(observed)
@@ -108,7 +101,7 @@ public final class InstallPhases {
 
     /** Planned steps may resolve findings. Without steps, the cluster may still have problems to report. */
     private static Phase reportFindings() {
-        return Phase.of("report the findings", List.of(), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             if (outline.isEmpty()) {
                 ClusterFindings.of(view).forEach(outline::found);
             }

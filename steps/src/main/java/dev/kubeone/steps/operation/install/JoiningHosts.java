@@ -4,7 +4,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.cloud.CheckCloudNodes;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.feature.HostPhase;
-import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.index.FeatureIndex;
 import dev.kubeone.steps.join.JoinControlPlane;
 import dev.kubeone.steps.join.JoinWorker;
 import dev.kubeone.steps.join.KubeadmInit;
@@ -15,7 +15,6 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.sequence.LeavingHosts;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -31,9 +30,6 @@ public final class JoiningHosts {
     private static final CheckControlPlane GATE = new CheckControlPlane();
     private static final CheckCloudNodes CLOUD_NODES = new CheckCloudNodes();
     private static final CheckPodNetwork NETWORK = new CheckPodNetwork();
-
-    /** What {@link #joinPrepared} plans, in addition to the steps of features. */
-    public static final List<Step<?>> JOIN_PREPARED = List.of(JOIN_CONTROL_PLANE, GATE, CLOUD_NODES, NETWORK);
 
     /**
      * How the first control plane creates the cluster.
@@ -51,22 +47,22 @@ public final class JoiningHosts {
     }
 
     public static Phase joinHosts(BiFunction<ClusterView, HostView, Creation> creator) {
-        return Phase.of("join the hosts", List.of(INIT, JOIN_CONTROL_PLANE, JOIN_WORKER), (view, outline) -> {
+        return Phase.of((view, outline) -> {
                     var stage = outline.stage("Prepare hosts, join them, deploy addons");
                     view.toInitialise()
                             .ifPresentOrElse(
                                     first -> create(view, stage, first, creator.apply(view, first)),
                                     () -> join(view, stage, Optional.empty()));
                 })
-                .sharing(Features.steps());
+                .sharingSteps();
     }
 
     private static void create(ClusterView view, OutlineBuilder.StageBuilder stage, HostView first, Creation creation) {
-        prepared(view, stage, first).add(creation.steps()).needed(view, first, Features.onHosts(HostPhase.MEMBER));
+        prepared(view, stage, first).add(creation.steps()).needed(view, first, FeatureIndex.onHosts(HostPhase.MEMBER));
         var created =
                 Optional.of(creation.steps().get(creation.steps().size() - 1).id());
         join(view, stage, created);
-        stage.lane("addons").after(created).needed(view, Features.onCluster());
+        stage.lane("addons").after(created).needed(view, FeatureIndex.onCluster());
         creation.onNodes()
                 .forEach(step -> stage.lane(step.host()).after(created).add(step));
     }
@@ -93,12 +89,12 @@ public final class JoiningHosts {
 
     private static OutlineBuilder.LaneBuilder join(ClusterView view, OutlineBuilder.LaneBuilder lane, HostView host) {
         return lane.needed(view, host, List.of(host.controlPlane() ? JOIN_CONTROL_PLANE : JOIN_WORKER))
-                .needed(view, host, Features.onHosts(HostPhase.MEMBER));
+                .needed(view, host, FeatureIndex.onHosts(HostPhase.MEMBER));
     }
 
     private static OutlineBuilder.LaneBuilder prepared(
             ClusterView view, OutlineBuilder.StageBuilder stage, HostView host) {
-        return stage.lane(host.name()).needed(view, host, Features.onHosts(HostPhase.PREPARE));
+        return stage.lane(host.name()).needed(view, host, FeatureIndex.onHosts(HostPhase.PREPARE));
     }
 
     /**
@@ -118,7 +114,7 @@ public final class JoiningHosts {
     }
 
     public static Phase checkJoined() {
-        return Phase.of("check the joined hosts", List.of(CLOUD_NODES, NETWORK), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var leaving = new LeavingHosts(view);
             var present = view.without(leaving.successors());
             var hosts = leaving.joinedBeforeRemovals();

@@ -14,7 +14,6 @@ import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.sequence.LeavingHosts;
-import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.updates.CheckBoot;
 import dev.kubeone.steps.updates.FetchUpdates;
 import dev.kubeone.steps.updates.HostUpdates;
@@ -49,9 +48,6 @@ public record Maintenance(ClusterView view, RunKind kind, String request, boolea
     private static final CheckPodNetwork NETWORK = new CheckPodNetwork();
     private static final DrainNode DRAIN = new DrainNode();
     private static final UncordonNode UNCORDON = new UncordonNode();
-
-    /** What {@link #addTo} plans, in addition to {@link Drained#STEPS} and {@link Completion#STEPS}. */
-    public static final List<Step<?>> STEPS = List.of(INSTALL, REBOOT, BOOT, GATE, NETWORK);
 
     public static Maintenance toPatch(ClusterView view) {
         return toPatch(view, true);
@@ -107,11 +103,8 @@ public record Maintenance(ClusterView view, RunKind kind, String request, boolea
     }
 
     public static Phase downloadUpdates(Function<ClusterView, Maintenance> maintenance) {
-        return Phase.of(
-                "download the updates",
-                List.of(FETCH),
-                (view, outline) -> outline.stage("Download updates")
-                        .eachHost(maintenance.apply(view).pendingHosts(), host -> FETCH.needed(view, host)));
+        return Phase.of((view, outline) -> outline.stage("Download updates")
+                .eachHost(maintenance.apply(view).pendingHosts(), host -> FETCH.needed(view, host)));
     }
 
     /** Adds the steps from the drain to the uncordon. */
@@ -157,7 +150,7 @@ public record Maintenance(ClusterView view, RunKind kind, String request, boolea
 
     /** If the plan has steps, the hosts without any record the request too. */
     public static Phase recordOtherHosts(Function<ClusterView, Maintenance> maintenance) {
-        return Phase.of("record the request on the other hosts", List.of(), (view, outline) -> {
+        return Phase.of((view, outline) -> {
                     var work = maintenance.apply(outline.observed());
                     var others = work.pendingHosts().stream()
                             .filter(host -> !work.hasSteps(host))
@@ -165,7 +158,7 @@ public record Maintenance(ClusterView view, RunKind kind, String request, boolea
                     others.forEach(host -> outline.kept(host.name(), "operating system"));
                     outline.stage("Record completion").eachHost(outline.isEmpty() ? List.of() : others, work::recordOn);
                 })
-                .sharing(Completion.STEPS);
+                .sharingSteps();
     }
 
     /** Names what else updates or reboots the selected hosts, and the updates that they do not get. */

@@ -4,7 +4,6 @@ import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.drain.BudgetsCanBeMet;
-import dev.kubeone.steps.drain.Drained;
 import dev.kubeone.steps.drain.ForeignCordons;
 import dev.kubeone.steps.drain.PodsMayLeave;
 import dev.kubeone.steps.drain.RoomToDrain;
@@ -17,7 +16,6 @@ import dev.kubeone.steps.nodes.NodesReady;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.nodes.SelectedHosts;
 import dev.kubeone.steps.nodes.WorkerGroups;
-import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.Phase;
@@ -86,7 +84,6 @@ public abstract class MaintenanceOperation implements Operation {
     @Override
     public Phase phases() {
         return Phase.group(
-                "maintain the hosts",
                 Maintenance.downloadUpdates(this::maintenance),
                 checkGates(),
                 maintainControlPlanes(),
@@ -94,23 +91,15 @@ public abstract class MaintenanceOperation implements Operation {
                 Maintenance.recordOtherHosts(this::maintenance));
     }
 
-    @Override
-    public Completion completion(ClusterView view) {
-        return Completion.CONVERGED;
-    }
-
     private Phase checkGates() {
-        return Phase.of(
-                        "check the manifest's gates",
-                        gates.steps(),
-                        (view, outline) -> outline.stage("Check the manifest's gates")
-                                .lane("gates")
-                                .add(gates.before(view)))
+        return Phase.of((view, outline) -> outline.stage("Check the manifest's gates")
+                        .lane("gates")
+                        .add(gates.before(view)))
                 .when(view -> view.hosts().stream().anyMatch(maintenance(view)::hasSteps));
     }
 
     private Phase maintainControlPlanes() {
-        return onHosts("maintain the control planes", (work, outline) -> {
+        return onHosts((work, outline) -> {
             for (var host : etcdLeaderLast(work.view()).filter(work::hasSteps).toList()) {
                 var stage = outline.stage(work.kind().typePrefix() + " control plane " + host.name());
                 var lane = stage.as(Part.CONTROL_PLANE).lane(host.name()).add(work.gateBefore(host));
@@ -120,7 +109,7 @@ public abstract class MaintenanceOperation implements Operation {
     }
 
     private Phase maintainWorkers() {
-        return onHosts("maintain the worker nodes", (work, outline) -> {
+        return onHosts((work, outline) -> {
             var view = work.view();
             var stage = outline.stage(work.kind().typePrefix() + " workers")
                     .inBatches(WorkerGroups.batchPolicy(view.manifest()), gates.after(view, "batch"));
@@ -128,11 +117,8 @@ public abstract class MaintenanceOperation implements Operation {
         });
     }
 
-    private Phase onHosts(String name, BiConsumer<Maintenance, OutlineBuilder> stages) {
-        return Phase.of(name, Maintenance.STEPS, (view, outline) -> stages.accept(maintenance(view), outline))
-                .using(Drained.STEPS)
-                .using(Completion.STEPS)
-                .using(gates.steps());
+    private Phase onHosts(BiConsumer<Maintenance, OutlineBuilder> stages) {
+        return Phase.of((view, outline) -> stages.accept(maintenance(view), outline));
     }
 
     /** An election drops the writes that are in flight. In this order there is only one. */

@@ -15,7 +15,6 @@ import dev.kubeone.steps.index.ObjectsAccepted;
 import dev.kubeone.steps.losses.LostSettings;
 import dev.kubeone.steps.losses.NewerComponents;
 import dev.kubeone.steps.nodes.RenamedHosts;
-import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.packages.PackagesCheck;
@@ -78,10 +77,9 @@ public final class ReconcileOperation implements Operation {
     @Override
     public Phase phases() {
         return Phase.group(
-                "reconcile",
-                Phase.viewing("ignore the API of a split etcd", MixedEtcd::reliable),
+                Phase.viewing(MixedEtcd::reliable),
                 reportNotAdopted(),
-                Phase.viewing("leave out the hosts that are not nodes", ClusterView::nodes),
+                Phase.viewing(ClusterView::nodes),
                 BundlePhases.pushBundle(),
                 Drift.configureNodes(observed -> false),
                 Drift.protectEtcd(),
@@ -92,24 +90,13 @@ public final class ReconcileOperation implements Operation {
                 reportFindings());
     }
 
-    @Override
-    public Completion completion(ClusterView view) {
-        return Completion.CONVERGED;
-    }
-
     public static Phase reportNotAdopted() {
-        return Phase.of(
-                        "report a missing adoption",
-                        List.of(),
-                        (view, outline) -> outline.found(ClusterFindings.notAdopted(view)))
+        return Phase.of((view, outline) -> outline.found(ClusterFindings.notAdopted(view)))
                 .when(Ownership::isForeign);
     }
 
     private static Phase reportFindings() {
-        return Phase.of(
-                "report the findings",
-                List.of(),
-                (nodes, outline) -> ClusterFindings.of(MixedEtcd.reliable(outline.observed()))
-                        .forEach(outline::found));
+        return Phase.of((nodes, outline) ->
+                ClusterFindings.of(MixedEtcd.reliable(outline.observed())).forEach(outline::found));
     }
 }

@@ -63,8 +63,7 @@ public final class RecoverOperation implements Operation {
 
     @Override
     public Phase phases() {
-        return Phase.group(
-                "recover etcd", checkSpace(), prepareSurvivor(), stopFormerMembers(), startSurvivor(), restartAgents());
+        return Phase.group(checkSpace(), prepareSurvivor(), stopFormerMembers(), startSurvivor(), restartAgents());
     }
 
     @Override
@@ -74,7 +73,7 @@ public final class RecoverOperation implements Operation {
 
     private static Phase checkSpace() {
         var prune = new PruneKeptData();
-        return Phase.of("check the disk space", List.of(prune), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var hosts = view.controlPlanes().stream()
                     .filter(host -> host.facts().cluster().etcdData());
             outline.stage("Check the disk space")
@@ -89,7 +88,7 @@ public final class RecoverOperation implements Operation {
     private static Phase prepareSurvivor() {
         var stop = new StopControlPlane();
         var prepare = new PrepareSurvivor();
-        return Phase.of("prepare the survivor", List.of(stop, prepare), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var host = survivingHost(view);
             var lane = outline.stage("Prepare the survivor").lane(host.name());
             lane.add(stop.planned(host, true)).add(prepare.planned(host, data(view), replacement(view)));
@@ -98,7 +97,7 @@ public final class RecoverOperation implements Operation {
 
     private static Phase stopFormerMembers() {
         var retire = new RetireMember();
-        return Phase.of("stop the former members", List.of(retire), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var hosts = view.controlPlanes().stream()
                     .filter(host -> !host.equals(survivingHost(view))
                             && host.facts().cluster().any());
@@ -110,7 +109,7 @@ public final class RecoverOperation implements Operation {
     private static Phase startSurvivor() {
         var replace = new ReplaceEtcdData();
         var start = new StartControlPlane();
-        return Phase.of("start the survivor", List.of(replace, start), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var host = survivingHost(view);
             var lane = outline.stage("Start the survivor").lane(host.name());
             lane.add(replace.planned(host, replacement(view)));
@@ -120,7 +119,7 @@ public final class RecoverOperation implements Operation {
 
     private static Phase restartAgents() {
         var restart = new RestartNodeAgents();
-        return Phase.of("restart the nodes' agents", List.of(restart), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var nodes = Stream.concat(
                     Stream.of(survivingHost(view)), view.workers().stream().filter(HostView::member));
             outline.stage("Restart the nodes' agents").eachHost(nodes.toList(), restart::planned);

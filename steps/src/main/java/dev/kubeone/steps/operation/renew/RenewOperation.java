@@ -1,6 +1,7 @@
 package dev.kubeone.steps.operation.renew;
 
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.adoption.AdoptionCheck;
@@ -58,7 +59,7 @@ public final class RenewOperation implements Operation {
                                 .build())
                         .build())
                 .toList();
-        return view.seeing(new ClusterFacts(hosts, view.facts().api()));
+        return view.seeing(new ClusterFacts(hosts, view.facts().api(), FormerHosts.NONE));
     }
 
     @Override
@@ -79,7 +80,6 @@ public final class RenewOperation implements Operation {
     @Override
     public Phase phases() {
         return Phase.group(
-                "renew",
                 backUp().when(Ownership::isForeign),
                 renewControlPlanes(),
                 renewKubelets(),
@@ -95,7 +95,7 @@ public final class RenewOperation implements Operation {
     private static Phase backUp() {
         var save = new SaveControlPlane();
         var backup = new TakeBackup();
-        return Phase.of("back up the control planes", List.of(save, backup), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var stage = outline.stage("Back up the control planes").eachHost(view, view.controlPlanes(), List.of(save));
             if (!SaveControlPlane.copiesDatabase(view)) {
                 stage.lane("cluster").add(backup.beforeChange(view, "keeps the state before the renewal"));
@@ -107,7 +107,7 @@ public final class RenewOperation implements Operation {
         var expired = new RenewExpiredCertificates();
         var renew = new RenewCertificates();
         var gate = new CheckControlPlane();
-        return Phase.of("renew the control planes' certificates", List.of(expired, renew, gate), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var members = LeavingHosts.members(view);
             var hosts = view.controlPlanesLeaderFirst();
             // Members with expired certificates regain quorum together, so no gate is between them.
@@ -130,7 +130,7 @@ public final class RenewOperation implements Operation {
     private static Phase renewKubelets() {
         var client = new RenewKubeletCertificate();
         List<HostStep<?>> both = List.of(client, new ApproveServingCertificate());
-        return Phase.of("renew the kubelets' certificates", both, (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var stage = outline.stage("Renew kubelet certificates that are due");
             for (var host : view.hosts()) {
                 // Such a kubelet requests no serving certificate until an apply has configured it.

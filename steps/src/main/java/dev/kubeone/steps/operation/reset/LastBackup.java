@@ -14,14 +14,11 @@ final class LastBackup implements Guard {
 
     static Phase backUp() {
         var backup = new TakeBackup();
-        return Phase.of(
-                        "back up the cluster",
-                        List.of(backup),
-                        (view, outline) -> outline.stage("Back up the cluster")
-                                .lane(PlannedStep.CLUSTER)
-                                .add(backup.automatic(view, "the reset deletes its data, CAs and keys")
-                                        .skippable()
-                                        .planned()))
+        return Phase.of((view, outline) -> outline.stage("Back up the cluster")
+                        .lane(PlannedStep.CLUSTER)
+                        .add(backup.automatic(view, "the reset deletes its data, CAs and keys")
+                                .skippable()
+                                .planned()))
                 .when(LastBackup::possible);
     }
 

@@ -11,6 +11,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.machines.CachedProbe;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.step.ClusterStep;
+import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
  * <p>New ones stay blocked afterwards, because controllers would replace them while the rest of the cluster is removed.
  * A canceled run lifts the block with {@link AllowProviderResources}.
  */
+@Does("delete volumes and load balancers")
 public final class RemoveProviderResources implements ClusterStep<RemoveProviderResources.Inputs> {
     private static final Duration BLOCK_ENFORCED = Duration.ofMinutes(1);
     private static final Duration BLOCK_LIFETIME = Duration.ofHours(1);
@@ -36,11 +38,6 @@ public final class RemoveProviderResources implements ClusterStep<RemoveProvider
 
     /** @param names the namespace and name of each claim or Service */
     public record Inputs(Kind resourceKind, List<String> names, long limitSeconds) {}
-
-    @Override
-    public String title() {
-        return "delete volumes and load balancers";
-    }
 
     @Override
     public boolean wanted(ClusterView view) {

@@ -3,7 +3,6 @@ package dev.kubeone.steps.operation.reset;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Ledger;
-import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
@@ -12,9 +11,9 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.Map;
@@ -26,7 +25,8 @@ import java.util.Optional;
  * <p>The step is idempotent. If the ledger is already gone, the script runs again, finds nothing, and the new ledger is
  * removed too.
  */
-public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
+@Does("reset the host")
+public final class ResetHost implements HostScript<ResetHost.Inputs> {
     private static final Command HELLO = new Command("hello", "exit 0", Map.of(), Duration.ofSeconds(10));
     private static final Duration JOB_ENDS = Duration.ofSeconds(30);
 
@@ -46,11 +46,6 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
             String binaries,
             boolean silent,
             Optional<String> apiEndpoint) {}
-
-    @Override
-    public String title() {
-        return "reset the host";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -124,12 +119,11 @@ public final class ResetHost implements HostStep<ResetHost.Inputs>, ScriptStep {
             context.session().run(HELLO);
         } catch (HostException e) {
             throw new OperatorException(
-                    new Failure(
-                            FailureKind.DONE_IN_PART,
-                            title(),
-                            e.host(),
-                            "the host is still unreachable and was skipped: " + e.getMessage(),
-                            "the host was not reset; run kubeone-client start-reset again when it is reachable"),
+                    FailureKind.DONE_IN_PART,
+                    title(),
+                    e.host(),
+                    "the host is still unreachable and was skipped: " + e.getMessage(),
+                    "the host was not reset; run kubeone-client start-reset again when it is reachable",
                     e);
         }
     }

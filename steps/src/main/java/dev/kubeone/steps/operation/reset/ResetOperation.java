@@ -2,7 +2,6 @@ package dev.kubeone.steps.operation.reset;
 
 import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.nodes.NotInAnotherCluster;
-import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.os.OsCheck;
@@ -31,10 +30,5 @@ public final class ResetOperation implements Operation {
     @Override
     public Phase phases() {
         return ResetPhases.all();
-    }
-
-    @Override
-    public Completion completion(ClusterView view) {
-        return Completion.CONVERGED;
     }
 }

@@ -2,7 +2,6 @@ package dev.kubeone.steps.operation.reset;
 
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
-import dev.kubeone.steps.drain.DrainNode;
 import dev.kubeone.steps.machines.RemoveMachines;
 import dev.kubeone.steps.nodes.RemoveNode;
 import dev.kubeone.steps.operation.Phase;
@@ -20,7 +19,6 @@ final class ResetPhases {
 
     static Phase all() {
         return Phase.group(
-                "reset",
                 LastBackup.backUp(),
                 removeProviderResources(),
                 removeMachines(),
@@ -32,18 +30,15 @@ final class ResetPhases {
     /** Runs while the storage drivers and the cloud controller are still running. */
     private static Phase removeProviderResources() {
         var remove = new RemoveProviderResources();
-        return Phase.of(
-                "remove volumes and load balancers",
-                List.of(remove, new AllowProviderResources()),
-                (view, outline) -> outline.stage("Remove volumes and load balancers")
-                        .lane(PlannedStep.CLUSTER)
-                        .needed(view, List.of(remove)));
+        return Phase.of((view, outline) -> outline.stage("Remove volumes and load balancers")
+                .lane(PlannedStep.CLUSTER)
+                .needed(view, List.of(remove)));
     }
 
     /** Runs while the machine controller still has nodes to run on. */
     private static Phase removeMachines() {
         var remove = new RemoveMachines();
-        return Phase.of("remove the machines", List.of(remove), (view, outline) -> {
+        return Phase.of((view, outline) -> {
                     var stage = outline.stage("Remove machines");
                     remove.forReset(view)
                             .forEach(step -> stage.lane(step.subject().name()).add(step));
@@ -53,7 +48,7 @@ final class ResetPhases {
 
     private static Phase removeWorkers() {
         var removeNode = new RemoveNode();
-        return Phase.of("remove the worker nodes", List.of(new DrainNode(), removeNode, RESET), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var stage = outline.stage("Remove workers");
             for (var host : reachable(view.workers())) {
                 stage.lane(host.name())
@@ -64,7 +59,7 @@ final class ResetPhases {
     }
 
     private static Phase removeControlPlanes() {
-        return Phase.of("remove the control planes", List.of(RESET), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var lane = outline.stage("Remove control planes").lane("control planes, one by one");
             var order = leaderLast(view);
             var etcd = new EtcdShrinking(view, order);
@@ -74,7 +69,7 @@ final class ResetPhases {
 
     /** They are skipped if they still do not respond. */
     private static Phase retryUnreachableHosts() {
-        return Phase.of("retry unreachable hosts", List.of(RESET), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var hosts = view.hosts().stream()
                     .filter(host -> !host.facts().reachable())
                     .toList();

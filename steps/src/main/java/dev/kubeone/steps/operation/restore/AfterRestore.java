@@ -3,6 +3,7 @@ package dev.kubeone.steps.operation.restore;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
@@ -10,7 +11,7 @@ import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.dns.RestoreAddons;
 import dev.kubeone.steps.endpoint.PreviousEndpoints;
 import dev.kubeone.steps.etcd.data.RestartNodeAgents;
-import dev.kubeone.steps.index.Features;
+import dev.kubeone.steps.index.FeatureIndex;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.kubernetes.KubeadmObject;
 import dev.kubeone.steps.network.CheckPodNetwork;
@@ -41,7 +42,7 @@ final class AfterRestore {
     static Phase updateObjects() {
         var update = new UpdateRestoredObjects();
         var publish = new PublishCa();
-        return Phase.of("update the restored objects", List.of(update, publish), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var first = RestorePoint.inPlace(view).get(0);
             outline.stage("Update the restored objects")
                     .lane("cluster")
@@ -54,7 +55,7 @@ final class AfterRestore {
     static Phase restartAgents() {
         var restart = new RestartNodeAgents();
         var metadata = new SetNodeMetadata();
-        return Phase.of("restart the nodes' agents", List.of(restart, metadata), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var restored = new RestoredNodes(view, point(view));
             var stage = outline.stage("Restart the nodes' agents");
             nodes(view)
@@ -69,7 +70,7 @@ final class AfterRestore {
     static Phase updatePodRanges() {
         var podRange = new RenewPodRange();
         var why = Difference.because("a node that joined after the backup may get a different pod range");
-        return Phase.of("update the pod network", List.of(podRange), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var nodes = nodes(view);
             var flannel = nodes.stream()
                     .filter(host ->
@@ -80,18 +81,14 @@ final class AfterRestore {
     }
 
     static Phase updateKubeadmObjects() {
-        return Phase.of("update kubeadm's objects", List.of(ADDONS), (view, outline) -> {
-                    var first = RestorePoint.inPlace(view).get(0);
-                    var backup = point(view).backup();
-                    var lane = outline.stage("Update kubeadm's objects")
-                            .lane("cluster")
-                            .add(addons(view, first, backup));
-                    if (followsManifest(view, first)
-                            && !backup.kubernetesVersion().equals(view.version())) {
-                        coreDns(view).forEach(lane::add);
-                    }
-                })
-                .using(Features.onCluster());
+        return Phase.of((view, outline) -> {
+            var first = RestorePoint.inPlace(view).get(0);
+            var backup = point(view).backup();
+            var lane = outline.stage("Update kubeadm's objects").lane("cluster").add(addons(view, first, backup));
+            if (followsManifest(view, first) && !backup.kubernetesVersion().equals(view.version())) {
+                coreDns(view).forEach(lane::add);
+            }
+        });
     }
 
     /** With hosts missing, rollouts cannot finish, and CoreDNS may have no node until the next apply. */
@@ -99,7 +96,7 @@ final class AfterRestore {
         var workloads = new RestartWorkloads();
         var components = new CheckComponents();
         var network = new CheckPodNetwork();
-        var check = Phase.of("check the cluster", List.of(workloads, components, network), (view, outline) -> {
+        var check = Phase.of((view, outline) -> {
             if (point(view).lineage().otherCas()) {
                 outline.stage("Restart the system's workloads").lane("cluster").add(workloads.planned(false));
             }
@@ -108,8 +105,7 @@ final class AfterRestore {
             stage.eachHost(view, view.hosts(), List.of(network));
         });
         var await = AfterOutage.awaitWorkloads(observed -> Optional.of("their pods may restart when the API returns"));
-        return Phase.group("wait for the cluster to recover", check, await)
-                .when(view -> view.hosts().stream().allMatch(HostView::member));
+        return Phase.group(check, await).when(view -> view.hosts().stream().allMatch(HostView::member));
     }
 
     private static RestorePoint point(ClusterView view) {
@@ -122,8 +118,8 @@ final class AfterRestore {
 
     /** kubeadm overwrites the manifest's settings for CoreDNS, so they are applied as in a new cluster. */
     private static Stream<PlannedStep> coreDns(ClusterView view) {
-        var unapplied = view.seeing(new ClusterFacts(view.facts().hosts(), ApiFacts.NONE));
-        return Features.onCluster().stream()
+        var unapplied = view.seeing(new ClusterFacts(view.facts().hosts(), ApiFacts.NONE, FormerHosts.NONE));
+        return FeatureIndex.onCluster().stream()
                 .flatMap(step -> step.all(unapplied).stream())
                 .filter(step -> step.subject().equals(Subject.component("coredns")));
     }

@@ -30,7 +30,6 @@ final class InPlace {
 
     static Phase phases() {
         return Phase.group(
-                "restore in place",
                 BundlePhases.pushImages(),
                 prepareData(),
                 stopControlPlanes(),
@@ -55,7 +54,7 @@ final class InPlace {
         var prune = new PruneKeptData();
         var upload = new UploadSnapshot();
         var prepare = new PrepareRestore();
-        return Phase.of("prepare the restored data", List.of(backup, prune, upload, prepare), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var point = RestorePoint.of(view).orElseThrow();
             var members = members(view, point);
             var stage = outline.stage("Prepare the restored data");
@@ -80,7 +79,7 @@ final class InPlace {
     private static Phase stopControlPlanes() {
         var stop = new StopControlPlane();
         var retire = new RetireMember();
-        return Phase.of("stop the control planes", List.of(stop, retire), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var replacement = RestorePoint.of(view).orElseThrow().replacement();
             var hosts = view.controlPlanes().stream()
                     .filter(host -> host.member() || host.facts().cluster().etcdData());
@@ -94,7 +93,7 @@ final class InPlace {
     private static Phase startControlPlanes() {
         var replace = new ReplaceEtcdData();
         var start = new StartControlPlane();
-        return Phase.of("start the control planes", List.of(replace, start), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var point = RestorePoint.of(view).orElseThrow();
             var stage = outline.stage("Start the control planes with the restored data");
             RestorePoint.inPlace(view)

@@ -38,11 +38,9 @@ final class OnNewHosts {
     private OnNewHosts() {}
 
     static Phase phases() {
-        var joinHosts = JoiningHosts.joinHosts(OnNewHosts::fromBackup)
-                .using(List.of(UPLOAD, PREPARE, LOST_NODES, LOST_PODS, KEYS, PUBLISH, RESTART));
+        var joinHosts = JoiningHosts.joinHosts(OnNewHosts::fromBackup);
         return Phase.group(
-                "restore on new hosts",
-                InstallPhases.with(joinHosts, Phase.group("no backup")),
+                InstallPhases.with(joinHosts, Phase.group()),
                 AfterOutage.awaitWorkloads(observed -> Optional.of("the pods of lost hosts have to be replaced")));
     }
 

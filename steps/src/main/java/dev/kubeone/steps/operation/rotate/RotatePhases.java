@@ -1,6 +1,5 @@
 package dev.kubeone.steps.operation.rotate;
 
-import dev.kubeone.model.pki.Credential;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.adoption.AdoptionCheck;
@@ -8,7 +7,6 @@ import dev.kubeone.steps.backup.TakeBackup;
 import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.controlplane.CheckControlPlane;
 import dev.kubeone.steps.machines.ReplaceMachines;
-import dev.kubeone.steps.machines.RollOutMachines;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.pki.ApproveServingCertificate;
@@ -30,12 +28,11 @@ import dev.kubeone.steps.rotation.RewriteSecrets;
 import dev.kubeone.steps.rotation.Route;
 import dev.kubeone.steps.rotation.Route.Leg;
 import dev.kubeone.steps.sequence.LeavingHosts;
-import dev.kubeone.steps.step.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -58,7 +55,6 @@ final class RotatePhases {
 
     static Phase all() {
         var rotate = Phase.group(
-                "rotate",
                 backUpAndPrepare(),
                 ifOnRoute(Leg.TRUST),
                 ifOnRoute(Leg.SWITCH),
@@ -69,29 +65,47 @@ final class RotatePhases {
         return rotate.when(view -> !Route.of(view).legs().isEmpty());
     }
 
-    private Phase ofLeg() {
+    private Phase ofCa() {
         return Phase.group(
-                leg.word(),
-                checkPreconditions(),
+                checkPreconditions(this::catchUpWithCa),
                 recordStart(),
                 updateControlPlanes(),
-                publishCa().when(rotates(Credential.CA)),
-                refreshTokens().when(rotates(Credential.SERVICE_ACCOUNT_KEY)),
-                rewriteSecrets().when(rotates(Credential.ENCRYPTION_KEY)),
+                publishCa(),
+                recordEnd());
+    }
+
+    private Phase ofServiceAccountKey() {
+        return Phase.group(
+                checkPreconditions(view -> Stream.of()),
+                recordStart(),
+                updateControlPlanes(),
+                refreshTokens(),
+                recordEnd());
+    }
+
+    private Phase ofEncryptionKey() {
+        return Phase.group(
+                checkPreconditions(this::catchUpWithKey),
+                recordStart(),
+                updateControlPlanes(),
+                rewriteSecrets(),
                 recordEnd());
     }
 
     private static Phase ifOnRoute(Leg leg) {
-        return new RotatePhases(leg).ofLeg().when(view -> Route.of(view).legs().contains(leg));
-    }
-
-    private static Predicate<ClusterView> rotates(Credential credential) {
-        return view -> options(view).credential() == credential;
+        var phases = new RotatePhases(leg);
+        Phase ofCredential = (view, release, outline) -> (switch (options(view).credential()) {
+                    case CA -> phases.ofCa();
+                    case SERVICE_ACCOUNT_KEY -> phases.ofServiceAccountKey();
+                    case ENCRYPTION_KEY -> phases.ofEncryptionKey();
+                })
+                .plan(view, release, outline);
+        return ofCredential.when(view -> Route.of(view).legs().contains(leg));
     }
 
     private static Phase backUpAndPrepare() {
         var prepare = new PrepareRotation();
-        return Phase.of("back up, and create the new credential", List.of(BACKUP, prepare), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var lane = outline.stage("Prepare the rotation").lane("control planes, one by one");
             if (Route.of(view).from().isEmpty()) {
                 lane.add(BACKUP.planned(view, "keeps the current credentials and data"));
@@ -105,49 +119,53 @@ final class RotatePhases {
 
     private static Phase checkAndBackUp() {
         var components = new CheckComponents();
-        return Phase.of("check the cluster, and back it up", List.of(components, BACKUP), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var backup = BACKUP.planned(view, "on new hosts, earlier backups would undo this run");
             var lane = outline.stage("Check the cluster").lane("cluster");
             lane.needed(view, List.of(components)).add(backup.map(step -> suffixed(step, "new")));
         });
     }
 
-    /** Days may have passed since the previous leg, in which Secrets were restored or nodes returned. */
-    private Phase checkPreconditions() {
-        var dependents = new CheckDependents();
-        return Phase.of(
-                "check the preconditions", List.of(FOLLOW, APPROVE, REWRITE, RESTART, dependents), (view, outline) -> {
-                    var route = Route.of(view);
-                    var steps = new ArrayList<PlannedStep>();
-                    var waited = route.legs().get(0) == leg && !route.resumes(leg);
-                    if (waited && route.credential() == Credential.CA && (leg == Leg.SWITCH || leg == Leg.DROP)) {
-                        followCa(view, leg == Leg.DROP).forEach(steps::add);
-                    }
-                    if (waited && route.credential() == Credential.ENCRYPTION_KEY && leg == Leg.DROP) {
-                        REWRITE.planned(first(view), KeySet.SWITCHED).ifPresent(steps::add);
-                    }
-                    route.check(leg).ifPresent(step -> {
-                        if (step == Dependents.Before.CA_SWITCH && options(view).restartWorkloads()) {
-                            RESTART.planned(true).ifPresent(steps::add);
-                        }
-                        dependents.planned(view, step, options(view).force()).ifPresent(steps::add);
-                    });
-                    oneByOne(outline, "check the preconditions", steps.stream().map(step -> suffixed(step, "before")));
-                });
+    private Phase checkPreconditions(Function<ClusterView, Stream<PlannedStep>> catchUp) {
+        return Phase.of((view, outline) -> {
+            var check = Route.of(view)
+                    .check(leg)
+                    .flatMap(step -> new CheckDependents()
+                            .planned(view, step, options(view).force()));
+            oneByOne(
+                    outline,
+                    "check the preconditions",
+                    Stream.concat(catchUp.apply(view), check.stream()).map(step -> suffixed(step, "before")));
+        });
+    }
+
+    private Stream<PlannedStep> catchUpWithCa(ClusterView view) {
+        var follows = waited(view) && (leg == Leg.SWITCH || leg == Leg.DROP);
+        var restarts = options(view).restartWorkloads()
+                && Route.of(view).check(leg).equals(Optional.of(Dependents.Before.CA_SWITCH));
+        return Stream.concat(
+                follows ? followCa(view, leg == Leg.DROP) : Stream.of(),
+                restarts ? RESTART.planned(true).stream() : Stream.of());
+    }
+
+    private Stream<PlannedStep> catchUpWithKey(ClusterView view) {
+        return waited(view) && leg == Leg.DROP ? REWRITE.planned(first(view), KeySet.SWITCHED).stream() : Stream.of();
+    }
+
+    /** Whether days may have passed since the previous leg, in which Secrets were restored or nodes returned. */
+    private boolean waited(ClusterView view) {
+        return Route.of(view).legs().get(0) == leg && !Route.of(view).resumes(leg);
     }
 
     private Phase recordStart() {
-        return Phase.of(
-                "record the start",
-                List.of(RECORD),
-                (view, outline) -> record(view, outline, leg.during().word()));
+        return Phase.of((view, outline) -> record(view, outline, leg.during().word()));
     }
 
     /** A control plane that an interrupted run left down is first, so that no second one is stopped beside it. */
     private Phase updateControlPlanes() {
         var install = new InstallKeys();
         var gate = new CheckControlPlane();
-        return Phase.of("update the control planes", List.of(install, gate), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var steps = view.controlPlanes().stream()
                     .sorted(Comparator.comparing(host -> host.facts().cluster().apiHealthy()))
                     .flatMap(host -> Stream.of(
@@ -160,8 +178,7 @@ final class RotatePhases {
     private Phase publishCa() {
         var publish = new PublishCa();
         var machines = new ReplaceMachines();
-        var steps = List.<Step<?>>of(publish, FOLLOW, APPROVE, RECORD, RESTART, machines, new RollOutMachines());
-        return Phase.of("publish the CAs", steps, (view, outline) -> {
+        return Phase.of((view, outline) -> {
             var nodes = followCa(view, leg.switches());
             oneByOne(outline, "update the nodes", Stream.concat(publish.planned(first(view)).stream(), nodes));
             var replaced = machines.planned(view, "machines receive their CAs and certificates when they join")
@@ -182,7 +199,7 @@ final class RotatePhases {
     /** Agents of pod networks copy their token to the host at startup. */
     private Phase refreshTokens() {
         var refresh = new RefreshTokens();
-        return Phase.of("refresh the tokens", List.of(refresh, RECORD, RESTART), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             if (leg.switches()) {
                 oneByOne(
                         outline,
@@ -195,7 +212,7 @@ final class RotatePhases {
     }
 
     private Phase rewriteSecrets() {
-        return Phase.of("rewrite the Secrets", List.of(REWRITE), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             if (leg.switches()) {
                 oneByOne(outline, "rewrite the Secrets", REWRITE.planned(first(view), leg.keys()).stream());
             }
@@ -203,7 +220,7 @@ final class RotatePhases {
     }
 
     private Phase recordEnd() {
-        return Phase.of("record the end", List.of(RECORD), (view, outline) -> {
+        return Phase.of((view, outline) -> {
             switch (leg) {
                 case TRUST -> record(view, outline, RotationState.TRUSTED.word());
                 case SWITCH -> record(view, outline, RotationState.SWITCHED.word());

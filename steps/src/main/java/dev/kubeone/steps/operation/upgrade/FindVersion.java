@@ -10,10 +10,10 @@ import dev.kubeone.steps.packages.Repositories;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * Finds the packages and pulls the images of one version before a multi-release upgrade starts. Otherwise an
  * unavailable version, or one that rejects a flag or feature gate, would be detected midway.
  */
-public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptStep {
+@Does("find packages and images")
+public final class FindVersion implements HostScript<FindVersion.Inputs> {
     private static final List<String> CONTROL_PLANE =
             List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy");
     private static final List<String> WORKER = List.of("kube-proxy");
@@ -41,11 +42,6 @@ public final class FindVersion implements HostStep<FindVersion.Inputs>, ScriptSt
             ProgramFlags.Inputs flags,
             Optional<String> kubeadmConfig,
             Optional<String> kubeletConfigFrom) {}
-
-    @Override
-    public String title() {
-        return "find packages and images";
-    }
 
     /** Plans the step for the target version, unless the host already runs it. */
     @Override

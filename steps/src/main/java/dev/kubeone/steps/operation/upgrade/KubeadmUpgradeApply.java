@@ -10,10 +10,10 @@ import dev.kubeone.steps.kubeadm.PodPatches;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +22,8 @@ import java.util.Set;
  * Upgrades the first control plane node and the cluster-wide configuration. Uploads the kubeadm configuration from the
  * manifest, then runs {@code kubeadm upgrade apply}.
  */
-public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.Inputs>, ScriptStep {
+@Does("kubeadm upgrade apply")
+public final class KubeadmUpgradeApply implements HostScript<KubeadmUpgradeApply.Inputs> {
     /**
      * @param fast see {@link ControlPlaneUpgrade#fast}; absent in plans of older versions, as is {@code node}
      * @param force see {@link PlannedStep#FORCE}
@@ -36,11 +37,6 @@ public final class KubeadmUpgradeApply implements HostStep<KubeadmUpgradeApply.I
             Optional<String> node,
             PodPatches.Inputs patches,
             Optional<String> force) {}
-
-    @Override
-    public String title() {
-        return "kubeadm upgrade apply";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

@@ -8,12 +8,12 @@ import dev.kubeone.steps.encryption.UpgradeSecrets;
 import dev.kubeone.steps.kubeadm.PodPatches;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.plan.Role;
+import dev.kubeone.steps.plan.NodeRole;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +21,8 @@ import java.util.Set;
 /**
  * Upgrades the kubelet configuration and any control plane components on each node except the first control plane node.
  */
-public final class KubeadmUpgradeNode implements HostStep<KubeadmUpgradeNode.Inputs>, ScriptStep {
+@Does("kubeadm upgrade node")
+public final class KubeadmUpgradeNode implements HostScript<KubeadmUpgradeNode.Inputs> {
     /** @param fast see {@link ControlPlaneUpgrade#fast}; absent for workers and in plans of older versions */
     public record Inputs(
             String kubernetesVersion,
@@ -31,11 +32,6 @@ public final class KubeadmUpgradeNode implements HostStep<KubeadmUpgradeNode.Inp
             Optional<Boolean> fast,
             Optional<String> node,
             PodPatches.Inputs patches) {}
-
-    @Override
-    public String title() {
-        return "kubeadm upgrade node";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {
@@ -74,7 +70,7 @@ public final class KubeadmUpgradeNode implements HostStep<KubeadmUpgradeNode.Inp
 
     @Override
     public StepResult run(StepContext context, Inputs inputs) {
-        return inputs.role().equals(Role.WORKER.word())
+        return inputs.role().equals(NodeRole.WORKER.word())
                 ? context.runJob(script(""), inputs)
                 : context.runJob(script(""), inputs, () -> UpgradeSecrets.given(context, inputs.encryption()));
     }

@@ -9,10 +9,10 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
+import dev.kubeone.steps.step.Does;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
-import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Downloads the new packages and images on every host before any component stops, so that downloads do not extend
  * downtime. The new binaries then check the configuration that they will get.
  */
-public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, ScriptStep {
+@Does("fetch packages and images of the new version")
+public final class PrefetchUpgrade implements HostScript<PrefetchUpgrade.Inputs> {
     /** Unpacking images loads the disk that etcd uses. */
     private static final int AT_ONCE = 1;
 
@@ -43,11 +44,6 @@ public final class PrefetchUpgrade implements HostStep<PrefetchUpgrade.Inputs>, 
             Optional<String> kubeadmConfig,
             Optional<String> kubeletConfigFrom,
             Optional<String> containerdLine) {}
-
-    @Override
-    public String title() {
-        return "fetch packages and images of the new version";
-    }
 
     @Override
     public Optional<PlannedStep> needed(ClusterView view, HostView host) {

@@ -23,7 +23,6 @@ import dev.kubeone.steps.nodes.NodesReady;
 import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.nodes.RenamedHosts;
 import dev.kubeone.steps.nodes.SelectedHosts;
-import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.operation.patch.Maintenance;
@@ -60,11 +59,6 @@ public final class UpgradeOperation implements Operation {
     @Override
     public Phase phases() {
         return UpgradePhases.all();
-    }
-
-    @Override
-    public Completion completion(ClusterView view) {
-        return Completion.CONVERGED;
     }
 
     @Override

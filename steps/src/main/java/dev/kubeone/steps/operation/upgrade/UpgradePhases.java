@@ -14,7 +14,6 @@ import dev.kubeone.steps.kubelet.ConfigureKubelet;
 import dev.kubeone.steps.kubelet.RecordFiles;
 import dev.kubeone.steps.network.RenewPodRange;
 import dev.kubeone.steps.nodes.WorkerGroups;
-import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.OutlineBuilder.LaneBuilder;
 import dev.kubeone.steps.operation.Phase;
@@ -54,7 +53,6 @@ public final class UpgradePhases {
 
     static Phase all() {
         return Phase.group(
-                "upgrade",
                 Drift.fixEveryKind(),
                 BundlePhases.pushBundle(),
                 upgradeNodes(),
@@ -69,7 +67,6 @@ public final class UpgradePhases {
 
     public static Phase upgradeNodes() {
         return Phase.group(
-                "upgrade the nodes",
                 checkGates(),
                 Maintenance.downloadUpdates(Maintenance::toPatchIfRequested),
                 applyHostSettings(),
@@ -84,15 +81,15 @@ public final class UpgradePhases {
 
     /** Plans each release from the facts that are predicted after the previous one. */
     private static Phase forEachRelease(Phase... phases) {
-        var toRelease = Phase.group("upgrade to one release", phases);
-        return toRelease.plannedBy((view, target, outline) -> {
+        var toRelease = Phase.group(phases);
+        return (view, target, outline) -> {
             var predicted = view;
             for (var release : releases(view)) {
                 predicted = new FactsAfter(toRelease.plan(predicted.to(release.version()), release, outline), release)
                         .view();
             }
             return predicted;
-        });
+        };
     }
 
     private static List<Release> releases(ClusterView view) {
@@ -107,12 +104,9 @@ public final class UpgradePhases {
     }
 
     private static Phase checkGates() {
-        return Phase.of(
-                        "check the manifest's gates",
-                        GATES.steps(),
-                        (view, outline) -> outline.stage("Check the manifest's gates before upgrading")
-                                .lane("gates")
-                                .add(GATES.before(view)))
+        return Phase.of((view, outline) -> outline.stage("Check the manifest's gates before upgrading")
+                        .lane("gates")
+                        .add(GATES.before(view)))
                 .when(view -> !workersInBatches(view).isEmpty());
     }
 
@@ -124,30 +118,28 @@ public final class UpgradePhases {
         var files = new WriteFiles();
         var settings = new ConfigureKubelet();
         var serving = new ApproveServingCertificate();
-        return Phase.of("apply the hosts' settings", List.of(files, settings, serving, GATE), (view, outline) -> {
-                    var lane = outline.stage("Apply the settings of the hosts").lane("hosts, one by one");
-                    for (var host : view.servingHosts()) {
-                        var steps = new ArrayList<>(
-                                files.needed(view, host).stream().toList());
-                        if (!ConfigureKubelet.lacksCloudFlag(view, host)) {
-                            settings.needed(view, host).ifPresent(step -> {
-                                steps.addAll(Drained.withDrainIfNeeded(view, host, settings, step));
-                                serving.needed(view, host).ifPresent(steps::add);
-                            });
-                        }
-                        lane.add(steps);
-                        if (host.controlPlane() && steps.stream().anyMatch(PlannedStep::mayInterrupt)) {
-                            lane.add(GATE.planned(view, host, LeavingHosts.members(view), "settings"));
-                        }
-                    }
-                })
-                .using(Drained.STEPS);
+        return Phase.of((view, outline) -> {
+            var lane = outline.stage("Apply the settings of the hosts").lane("hosts, one by one");
+            for (var host : view.servingHosts()) {
+                var steps = new ArrayList<>(files.needed(view, host).stream().toList());
+                if (!ConfigureKubelet.lacksCloudFlag(view, host)) {
+                    settings.needed(view, host).ifPresent(step -> {
+                        steps.addAll(Drained.withDrainIfNeeded(view, host, settings, step));
+                        serving.needed(view, host).ifPresent(steps::add);
+                    });
+                }
+                lane.add(steps);
+                if (host.controlPlane() && steps.stream().anyMatch(PlannedStep::mayInterrupt)) {
+                    lane.add(GATE.planned(view, host, LeavingHosts.members(view), "settings"));
+                }
+            }
+        });
     }
 
     /** On a path of several releases, checks that each is available and accepts the hosts' settings. */
     private static Phase findAllReleases() {
         var find = new FindVersion();
-        return Phase.of("find all releases on the path", List.of(find), (view, outline) -> {
+        return Phase.of((view, outline) -> {
                     var releases = releases(view);
                     var versions = releases.stream().map(Release::version).collect(Collectors.joining(", "));
                     var stage = outline.stage("Find all versions on the upgrade path: " + versions);
@@ -170,49 +162,41 @@ public final class UpgradePhases {
         List<HostStep<?>> kubeadm = List.of(new InstallPrograms(), new ConfigureRepositories(), new UpgradeKubeadm());
         var prefetch = new PrefetchUpgrade();
         var backup = List.of(new TakeBackup());
-        return Phase.of(
-                        "fetch the release, back up the cluster",
-                        List.of(podRange, prefetch),
-                        (view, release, outline) -> {
-                            var all = release.upgradesKubelets();
-                            var where = all ? "all hosts" : "the control planes";
-                            var stage = outline.stage(
-                                    "Fetch " + release.version() + " on " + where + ", back up the cluster", release);
-                            for (var host : all ? view.servingHosts() : view.controlPlanes()) {
-                                var lane = stage.lane(host.name());
-                                if (all) {
-                                    lane.needed(view, host, List.of(podRange))
-                                            .needed(view, host, kubeadm)
-                                            .needed(view, host, List.of(prefetch));
-                                } else {
-                                    lane.needed(view, host, kubeadm).add(prefetch.forControlPlane(view, host));
-                                }
-                            }
-                            stage.lane("etcd").needed(view, backup);
-                        })
-                .using(kubeadm)
-                .sharing(backup);
+        return Phase.of((view, release, outline) -> {
+                    var all = release.upgradesKubelets();
+                    var where = all ? "all hosts" : "the control planes";
+                    var stage = outline.stage(
+                            "Fetch " + release.version() + " on " + where + ", back up the cluster", release);
+                    for (var host : all ? view.servingHosts() : view.controlPlanes()) {
+                        var lane = stage.lane(host.name());
+                        if (all) {
+                            lane.needed(view, host, List.of(podRange))
+                                    .needed(view, host, kubeadm)
+                                    .needed(view, host, List.of(prefetch));
+                        } else {
+                            lane.needed(view, host, kubeadm).add(prefetch.forControlPlane(view, host));
+                        }
+                    }
+                    stage.lane("etcd").needed(view, backup);
+                })
+                .sharingSteps();
     }
 
     /** Upgrades one node at a time and waits until it is healthy before the next. */
     private static Phase upgradeControlPlanes() {
         var upgradeFirst = new KubeadmUpgradeApply();
-        return Phase.of(
-                "upgrade the control planes", List.of(upgradeFirst, UPGRADE_NODE, GATE), (view, release, outline) -> {
-                    var hosts = view.controlPlanesLeaderFirst();
-                    for (var host : hosts) {
-                        controlPlaneLane("Upgrade control plane ", host, release, outline)
-                                .needed(
-                                        view,
-                                        host,
-                                        List.of(host.equals(hosts.get(0)) ? upgradeFirst : UPGRADE_NODE, GATE));
-                    }
-                });
+        return Phase.of((view, release, outline) -> {
+            var hosts = view.controlPlanesLeaderFirst();
+            for (var host : hosts) {
+                controlPlaneLane("Upgrade control plane ", host, release, outline)
+                        .needed(view, host, List.of(host.equals(hosts.get(0)) ? upgradeFirst : UPGRADE_NODE, GATE));
+            }
+        });
     }
 
     /** Runs after all API servers are upgraded, because a kubelet must not be newer than any API server. */
     private static Phase upgradeTheirKubelets() {
-        return kubeletPhase("upgrade the kubelets of the control planes", (view, release, outline) -> {
+        return kubeletPhase((view, release, outline) -> {
             var patch = Maintenance.toPatchIfRequested(view);
             for (var host : release.upgradesKubelets() ? view.controlPlanesLeaderFirst() : List.<HostView>of()) {
                 var lane = controlPlaneLane("Upgrade the kubelet of control plane ", host, release, outline);
@@ -224,22 +208,20 @@ public final class UpgradePhases {
 
     /** Each batch starts only when workloads are available again. */
     private static Phase upgradeWorkers() {
-        return kubeletPhase("upgrade the worker nodes in batches", (view, release, outline) -> {
-                    var patch = Maintenance.toPatchIfRequested(view);
-                    var stage = outline.stage(release.title("Upgrade workers", "to"), release)
-                            .inBatches(WorkerGroups.batchPolicy(view.manifest()), GATES.after(view, "batch"));
-                    for (var host : release.upgradesKubelets() ? workersInBatches(view) : List.<HostView>of()) {
-                        var lane = stage.lane(host.name()).needed(view, host, List.of(UPGRADE_NODE));
-                        patchAndUncordon(drainAndUpgrade(lane, view, host), patch, release, host);
-                    }
-                })
-                .using(List.of(UPGRADE_NODE))
-                .using(GATES.steps());
+        return kubeletPhase((view, release, outline) -> {
+            var patch = Maintenance.toPatchIfRequested(view);
+            var stage = outline.stage(release.title("Upgrade workers", "to"), release)
+                    .inBatches(WorkerGroups.batchPolicy(view.manifest()), GATES.after(view, "batch"));
+            for (var host : release.upgradesKubelets() ? workersInBatches(view) : List.<HostView>of()) {
+                var lane = stage.lane(host.name()).needed(view, host, List.of(UPGRADE_NODE));
+                patchAndUncordon(drainAndUpgrade(lane, view, host), patch, release, host);
+            }
+        });
     }
 
     private static Phase checkCluster() {
         var components = List.of(new CheckComponents());
-        return Phase.of("check the cluster", components, (view, release, outline) -> {
+        return Phase.of((view, release, outline) -> {
             if (!outline.isEmpty()) {
                 outline.stage(release.title("Check the cluster", "at"), release)
                         .lane("cluster")
@@ -249,11 +231,8 @@ public final class UpgradePhases {
     }
 
     /** A patch has a drain and an uncordon of its own. The upgrade's drain and the patch's uncordon serve both. */
-    private static Phase kubeletPhase(String name, Phase.Stages stages) {
-        return Phase.of(name, List.of(KUBELET, GATE, RECORD), stages)
-                .using(Maintenance.STEPS)
-                .using(Completion.STEPS)
-                .sharing(List.of(DRAIN, UNCORDON, CONTAINERD));
+    private static Phase kubeletPhase(Phase.Stages stages) {
+        return Phase.of(stages).sharingSteps();
     }
 
     private static LaneBuilder controlPlaneLane(String action, HostView host, Release release, OutlineBuilder outline) {

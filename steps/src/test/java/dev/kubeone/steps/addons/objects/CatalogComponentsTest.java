@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.components.ComponentCatalog;
-import dev.kubeone.catalog.components.Condition;
+import dev.kubeone.catalog.components.ComponentCondition;
 import dev.kubeone.catalog.objects.Images;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.manifests.reading.ManifestReader;
@@ -118,7 +118,9 @@ class CatalogComponentsTest {
                  "registryConfiguration": {"overwriteRegistry": "%s"},
                  "controlPlane": {"hosts": [{"publicAddress": "192.0.2.11"}]}}
                 """.formatted(REGISTRY));
-        component.conditions().stream().filter(Condition::holds).forEach(condition -> set(tree, condition.field()));
+        component.conditions().stream()
+                .filter(ComponentCondition::holds)
+                .forEach(condition -> set(tree, condition.field()));
         if (wanted.startsWith("clusterNetwork.cni.cilium.")) {
             // Manifest validation also requires these settings.
             tree.withObject("/clusterNetwork/cni/cilium").put("kubeProxyReplacement", "strict");

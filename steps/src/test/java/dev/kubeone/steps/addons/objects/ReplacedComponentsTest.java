@@ -8,6 +8,7 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.manifests.templates.UserAddon;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.NamedFiles;
 import dev.kubeone.model.messages.ObjectSource;
@@ -88,7 +89,7 @@ class ReplacedComponentsTest {
                 .build();
         var view = ClusterView.of(
                 new DesiredCluster(manifest, Example.COMPONENTS, files, RunOptions.NONE),
-                new ClusterFacts(Example.facts(manifest, host -> host).hosts(), api),
+                new ClusterFacts(Example.facts(manifest, host -> host).hosts(), api, FormerHosts.NONE),
                 OsCatalog.shipped());
 
         assertThat(new AddonsExist().blockers(view))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.plan.Finding;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
@@ -91,6 +92,6 @@ class FullEtcdTest {
                         ? host.toBuilder().checks(List.of(facts)).build()
                         : host)
                 .toList();
-        return view.seeing(new ClusterFacts(hosts, view.facts().api()));
+        return view.seeing(new ClusterFacts(hosts, view.facts().api(), FormerHosts.NONE));
     }
 }

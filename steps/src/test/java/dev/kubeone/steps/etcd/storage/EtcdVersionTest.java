@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.manifests.images.ClusterImages;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.plan.ClusterView;
@@ -22,7 +23,7 @@ class EtcdVersionTest {
                     .components(host.components().toBuilder().versions(versions).build())
                     .build();
         });
-        return view.seeing(new ClusterFacts(hosts.toList(), view.facts().api()));
+        return view.seeing(new ClusterFacts(hosts.toList(), view.facts().api(), FormerHosts.NONE));
     }
 
     @Test

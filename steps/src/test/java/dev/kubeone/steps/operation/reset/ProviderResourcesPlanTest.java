@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.ProviderResource;
 import dev.kubeone.model.facts.ProviderResource.Kind;
 import dev.kubeone.model.messages.RunOptions;
@@ -65,7 +66,7 @@ class ProviderResourcesPlanTest {
                 ClusterView.of(
                         DesiredCluster.of(running.manifest(), Example.COMPONENTS)
                                 .with(options),
-                        new ClusterFacts(running.facts().hosts(), observed),
+                        new ClusterFacts(running.facts().hosts(), observed, FormerHosts.NONE),
                         OsCatalog.shipped()));
     }
 

@@ -102,7 +102,7 @@ class ResetSequenceTest {
         var keep = Example.wanted(Example.manifest(), facts);
         var remove = ClusterView.of(
                 DesiredCluster.of(Example.manifest(), Example.COMPONENTS)
-                        .with(RunOptions.of(new RunKind.ResetOptions(true, false))),
+                        .with(RunOptions.of(new RunKind.ResetOptions(true, false, false, false))),
                 facts,
                 OsCatalog.shipped());
 

@@ -7,6 +7,7 @@ import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupBuilder;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.Blocker;
@@ -44,6 +45,10 @@ class RestorePlanTest {
     private static final long NOW = 1_800_000_000_000L;
     private static final RunKind.RestoreOptions OPTIONS = new RunKind.RestoreOptions("latest", NOW);
     private static final Backup BACKUP = BackupBuilder.builder()
+            .clusterUid("")
+            .clusterId("")
+            .controlPlanes(List.of())
+            .recipients(List.of())
             .cluster("demo")
             .name("b1")
             .kind(Backup.Kind.FULL)
@@ -384,7 +389,8 @@ class RestorePlanTest {
                 .toList();
         var view = down.seeing(new ClusterFacts(
                 down.facts().hosts(),
-                ApiFacts.NONE.toBuilder().reachable(true).nodes(nodes).build()));
+                ApiFacts.NONE.toBuilder().reachable(true).nodes(nodes).build(),
+                FormerHosts.NONE));
 
         var plan =
                 Planner.plan(RunKind.RESTORE, view.inspecting(with(lineage(identity("uid", "ca", "sa"), continuous))));

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Plans for clusters with their own DNS plugins and storage operators. */
 class ClusterContentsTest {
     private static final SafetyFacts.BudgetFacts STORAGE =
-            new SafetyFacts.BudgetFacts("storage/manager-1", "minAvailable 1", 0, 1, 1, 1);
+            new SafetyFacts.BudgetFacts("storage/manager-1", "minAvailable 1", 0, 1, 1, 1, "");
 
     private final ObservedCluster cluster = new ObservedCluster();
 

@@ -17,8 +17,7 @@ import dev.kubeone.steps.packages.PullImages;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.HostStep;
-import dev.kubeone.steps.step.ScriptStep;
+import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.testing.MirrorReleases;
 import dev.kubeone.testing.NeedsLab;
 import java.io.IOException;
@@ -167,8 +166,8 @@ class NextConfigurationIT {
     }
 
     /** Returns the output of the host's step. The steps before it have written the drop-in file and installed kubeadm. */
-    private <S extends HostStep<?> & ScriptStep> String run(
-            S step, String name, UpgradeExample cluster, String version, String settings) throws IOException {
+    private String run(HostScript<?> step, String name, UpgradeExample cluster, String version, String settings)
+            throws IOException {
         var manifest = new ObservedCluster()
                 .with(settings).manifest.toBuilder()
                         .versions(new Versions(version))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.SafetyFacts;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.RunKind;
@@ -79,7 +80,7 @@ class OwnDefaultsTest {
                 Map.of(),
                 SafetyFacts.Contents.NONE);
         var view = UpgradeExample.at(from).to(to).wanted();
-        var facts = new ClusterFacts(view.facts().hosts(), view.facts().api().with(safety));
+        var facts = new ClusterFacts(view.facts().hosts(), view.facts().api().with(safety), FormerHosts.NONE);
         var plan = Planner.plan(RunKind.UPGRADE, view.seeing(facts));
         return Stream.concat(plan.blockers().stream().map(Blocker::sentence), plan.warnings().stream())
                 .toList();

@@ -6,6 +6,7 @@ import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.model.facts.ClusterFacts;
+import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.facts.SafetyFacts;
 import dev.kubeone.model.facts.SafetyFacts.ApiUse;
 import dev.kubeone.model.facts.SafetyFacts.BudgetFacts;
@@ -83,7 +84,7 @@ class SafetyGuardsTest {
         var view = wanted(
                 List.of(node("cp-1", true), node("cp-2", true), node("cp-3", true), node("w-1", true)),
                 new SafetyFacts(
-                        List.of(new BudgetFacts("shop/web", "maxUnavailable 1", 1, 3, 2, 3)),
+                        List.of(new BudgetFacts("shop/web", "maxUnavailable 1", 1, 3, 2, 3, "")),
                         List.of(),
                         List.of(),
                         List.of(etcd("cp-1"), etcd("cp-2"), etcd("cp-3")),
@@ -110,8 +111,8 @@ class SafetyGuardsTest {
                         node("machine-1", false)),
                 new SafetyFacts(
                         List.of(
-                                new BudgetFacts("shop/db", "minAvailable 2", 0, 2, 2, 2),
-                                new BudgetFacts("shop/web", "minAvailable 2", 0, 2, 2, 3)),
+                                new BudgetFacts("shop/db", "minAvailable 2", 0, 2, 2, 2, ""),
+                                new BudgetFacts("shop/web", "minAvailable 2", 0, 2, 2, 3, "")),
                         List.of("Deployment shop/web", "StatefulSet shop/db"),
                         List.of(
                                 new ApiUse("flowcontrol.apiserver.k8s.io/v1beta3", "flowschemas", "1.32", "cp-1"),
@@ -199,7 +200,7 @@ class SafetyGuardsTest {
                 .build();
         return ClusterView.of(
                 new DesiredCluster(Example.manifest(), Example.COMPONENTS, PackedAddons.of(addons), RunOptions.NONE),
-                new ClusterFacts(hosts, api),
+                new ClusterFacts(hosts, api, FormerHosts.NONE),
                 OsCatalog.shipped());
     }
 

@@ -2,8 +2,9 @@ package dev.kubeone.steps.operation.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.fields.Defaults;
+import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.Features.Toggle;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.disk.DiskCheck;
@@ -119,8 +120,9 @@ class UpgradeGuardsTest {
 
     @Test
     void unimplementedFieldsBlockUpgrade() {
-        var features =
-                FeaturesBuilder.builder().dynamicAuditLog(new Toggle(true)).build();
+        var features = Defaults.of(Features.class).toBuilder()
+                .dynamicAuditLog(new Toggle(true))
+                .build();
         var wanted = UpgradeExample.at("1.33.13").wants(features).wanted();
 
         assertThat(UpgradeOperation.guards(false).stream().flatMap(guard -> guard.blockers(wanted).stream()))

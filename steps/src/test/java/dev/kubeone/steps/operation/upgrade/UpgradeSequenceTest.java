@@ -2,9 +2,10 @@ package dev.kubeone.steps.operation.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.model.fields.Defaults;
+import dev.kubeone.model.manifest.Features;
 import dev.kubeone.model.manifest.Features.AuditLogConfig;
 import dev.kubeone.model.manifest.Features.StaticAuditLog;
-import dev.kubeone.model.manifest.FeaturesBuilder;
 import dev.kubeone.model.manifest.UpgradeGates;
 import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.PlannedStep;
@@ -176,7 +177,7 @@ class UpgradeSequenceTest {
     @Test
     void anAuditPolicyIsOnEveryControlPlaneBeforeItsApiServerWantsIt() {
         var log = new AuditLogConfig("", "/var/log/kubernetes/audit.log", 30, 3, 100);
-        var features = FeaturesBuilder.builder()
+        var features = Defaults.of(Features.class).toBuilder()
                 .staticAuditLog(new StaticAuditLog(true, log))
                 .build();
         var steps = steps(UpgradeExample.at("1.33.13").wants(features)).stream()

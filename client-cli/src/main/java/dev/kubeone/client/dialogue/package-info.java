@@ -1,5 +1,0 @@
-/** The prompts and output that several commands share. */
-@NullMarked
-package dev.kubeone.client.dialogue;
-
-import org.jspecify.annotations.NullMarked;

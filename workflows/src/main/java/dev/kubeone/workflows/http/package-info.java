@@ -1,5 +1,0 @@
-/** Outgoing HTTP of the client and the worker, with one proxy and CA configuration. */
-@NullMarked
-package dev.kubeone.workflows.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Configurable storage locations: a directory, or a bucket in an S3-compatible store. */
-@NullMarked
-package dev.kubeone.workflows.stores;
-
-import org.jspecify.annotations.NullMarked;

@@ -13,6 +13,7 @@
   <!-- A watch fails whenever its API server restarts. The step reports the same failure, and retries. -->
   <logger name="io.fabric8.kubernetes.client.informers.impl.cache.Reflector" level="off"/>
   <logger name="io.grpc" level="warn"/>
+  <logger name="io.temporal.serviceclient.WorkflowServiceStubsImpl" level="warn"/>
   <root level="info">
     <appender-ref ref="stderr"/>
   </root>

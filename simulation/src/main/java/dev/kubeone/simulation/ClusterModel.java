@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A read-only view of a simulated cluster's current hosts and API state. */
-final class ClusterModel {
+record ClusterModel(SimulatedWorld world, String name) {
     private static final Duration NODE_READY = Duration.ofSeconds(5);
     private static final Duration PODS_READY = Duration.ofSeconds(4);
     private static final Duration STATIC_PODS_READY = Duration.ofSeconds(2);
@@ -30,22 +30,10 @@ final class ClusterModel {
             new Taint("node.cloudprovider.kubernetes.io/uninitialized", "true", "NoSchedule");
     private static final String CONTROL_PLANE_LABEL = "node-role.kubernetes.io/control-plane";
 
-    private final SimulatedWorld world;
-    private final String name;
-
     record Member(SimulatedHost host, HostModel model, Membership membership) {
         String node() {
             return membership.config().nodeName();
         }
-    }
-
-    ClusterModel(SimulatedWorld world, String name) {
-        this.world = world;
-        this.name = name;
-    }
-
-    String name() {
-        return name;
     }
 
     SimulatedApiState record() {

@@ -350,10 +350,6 @@ final class HostModel {
         return name.matches("[0-9a-fA-F.:]+") ? "host-" + name.replaceAll("[.:]+", "-") : name;
     }
 
-    Identity identity() {
-        return identity;
-    }
-
     boolean swap() {
         return swap;
     }

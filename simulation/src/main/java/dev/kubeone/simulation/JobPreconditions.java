@@ -13,10 +13,6 @@ record JobPreconditions(
         Map<String, String> environment,
         Map<String, Secret> secrets) {
 
-    Optional<String> noObstacle() {
-        return Optional.empty();
-    }
-
     Optional<String> noContainerd() {
         return model.active().containsKey("containerd")
                 ? Optional.empty()

@@ -10,15 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads the fields that the simulation needs from a kubeadm configuration. */
-final class KubeadmDocuments {
+record KubeadmDocuments(List<JsonNode> documents) {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final Taint CONTROL_PLANE = new Taint("node-role.kubernetes.io/control-plane", "", "NoSchedule");
-
-    private final List<JsonNode> documents;
-
-    private KubeadmDocuments(List<JsonNode> documents) {
-        this.documents = documents;
-    }
 
     /** Reads a job's kubeadm configuration and discovery file. */
     static KubeadmDocuments of(Map<String, String> environment) {
@@ -80,11 +74,6 @@ final class KubeadmDocuments {
         return cluster.isObject()
                 ? cluster.path("controlPlaneEndpoint").asText()
                 : kind("Config").at("/clusters/0/cluster/server").asText().replaceFirst("^https://", "");
-    }
-
-    /** Without a leading v. Only set for {@code kubeadm init}. */
-    String version() {
-        return kind("ClusterConfiguration").path("kubernetesVersion").asText().replaceFirst("^v", "");
     }
 
     /** Only set for {@code kubeadm init}. */

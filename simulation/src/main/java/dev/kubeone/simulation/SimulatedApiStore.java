@@ -49,6 +49,6 @@ record SimulatedApiStore(SimulatedWorld world, ClusterModel cluster) {
 
     /** The error that a real API server would return. */
     static OperatorException refused(String what, String why) {
-        return new OperatorException(FailureKind.KUBERNETES_API, what, "", why, "check the cluster");
+        return FailureKind.KUBERNETES_API.error(what, "", why, "check the cluster");
     }
 }

@@ -2,7 +2,6 @@ package dev.kubeone.simulation;
 
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.simulation.HostModel.Membership;
 import dev.kubeone.steps.hosts.HostAddresses;
@@ -11,13 +10,7 @@ import dev.kubeone.steps.kubernetes.ClusterApis;
 import java.util.List;
 
 /** Connects to simulated clusters. As with real ones, that requires a reachable control plane. */
-final class SimulatedApis implements ClusterApis {
-    private final SimulatedWorld world;
-
-    SimulatedApis(SimulatedWorld world) {
-        this.world = world;
-    }
-
+record SimulatedApis(SimulatedWorld world) implements ClusterApis {
     @Override
     public ClusterApi connect(List<HostConfig> controlPlanes) {
         var membership = holder(controlPlanes, "reach the Kubernetes API")
@@ -40,8 +33,7 @@ final class SimulatedApis implements ClusterApis {
                 .map(SimulatedHost::model)
                 .filter(HostModel::controlPlane)
                 .findFirst()
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.KUBERNETES_API,
+                .orElseThrow(() -> FailureKind.KUBERNETES_API.error(
                         what,
                         "",
                         "no reachable control plane has admin credentials",

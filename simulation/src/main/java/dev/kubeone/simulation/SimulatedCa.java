@@ -1,8 +1,7 @@
 package dev.kubeone.simulation;
 
+import dev.kubeone.catalog.resources.Resource;
 import dev.kubeone.model.digest.Sha256;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -11,11 +10,7 @@ final class SimulatedCa {
     private SimulatedCa() {}
 
     static String pem() {
-        try (var resource = SimulatedCa.class.getResourceAsStream("ca.crt")) {
-            return new String(resource.readAllBytes(), StandardCharsets.US_ASCII);
-        } catch (IOException e) {
-            throw new UncheckedIOException("ca.crt", e);
-        }
+        return new Resource(SimulatedCa.class, "ca.crt").text();
     }
 
     /** Digest of the file, as observers report it. */

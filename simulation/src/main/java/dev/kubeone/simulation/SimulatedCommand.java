@@ -3,24 +3,13 @@ package dev.kubeone.simulation;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.CommandResult;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.runtime.ContainerdVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.function.Supplier;
 
 /** Simulates the short commands that run on a host outside jobs. */
-final class SimulatedCommand {
-    private final SimulatedWorld world;
-    private final SimulatedHost host;
-    private final Command command;
-
-    SimulatedCommand(SimulatedWorld world, SimulatedHost host, Command command) {
-        this.world = world;
-        this.host = host;
-        this.command = command;
-    }
-
+record SimulatedCommand(SimulatedWorld world, SimulatedHost host, Command command) {
     /** @throws IllegalArgumentException if the command has no simulation */
     CommandResult result() {
         return switch (command.name()) {
@@ -77,8 +66,7 @@ final class SimulatedCommand {
                                         + " /etc/kubernetes/pki/ca.crt\n"
                                 : "");
             default ->
-                throw new OperatorException(
-                        FailureKind.USAGE,
+                throw FailureKind.USAGE.error(
                         "run " + command.name(),
                         "",
                         "this operation is not simulated",

@@ -2,9 +2,8 @@ package dev.kubeone.simulation;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.kubeone.catalog.resources.Resource;
 import dev.kubeone.model.digest.Sha256;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
@@ -38,11 +37,7 @@ final class SimulatedKeys {
     }
 
     static String certificate() {
-        try (var resource = SimulatedKeys.class.getResourceAsStream("signing-ca.crt")) {
-            return new String(resource.readAllBytes(), US_ASCII);
-        } catch (IOException e) {
-            throw new UncheckedIOException("signing-ca.crt", e);
-        }
+        return new Resource(SimulatedKeys.class, "signing-ca.crt").text();
     }
 
     private static String key() {

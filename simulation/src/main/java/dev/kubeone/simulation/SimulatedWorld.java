@@ -1,6 +1,7 @@
 package dev.kubeone.simulation;
 
 import dev.kubeone.hosts.HostAddress;
+import dev.kubeone.hosts.HostSession;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.steps.kubernetes.ClusterApis;
 import dev.kubeone.steps.step.StepClock;
@@ -100,5 +101,18 @@ public final class SimulatedWorld {
         return known.isEmpty()
                 ? model.durationMs(job, host)
                 : Math.max(1, known.getAsLong()) * host.faults().slow();
+    }
+
+    /** Opens sessions with simulated hosts. */
+    record SimulatedHosts(SimulatedWorld world) implements Hosts {
+        @Override
+        public HostSession session(HostAddress address) {
+            return new SimulatedSession(world, address);
+        }
+
+        @Override
+        public void close() {
+            // No resources stay open between calls.
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.kubeone.worker;
 
+import dev.kubeone.model.threads.Daemons;
 import dev.kubeone.workflows.connection.InFlightActivities;
 import dev.kubeone.workflows.connection.TemporalConnection;
 import dev.kubeone.workflows.tasks.TaskSigning;
@@ -45,11 +46,8 @@ final class LostActivities implements AutoCloseable {
     private final Map<String, Long> sinceNanos = new HashMap<>();
     private final Set<String> missing = new HashSet<>();
     private volatile long brokenNanos = System.nanoTime() - SETTLED.toNanos();
-    private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(task -> {
-        var thread = new Thread(task, "lost activities");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService watch =
+            Executors.newSingleThreadScheduledExecutor(new Daemons("lost activities"));
 
     LostActivities(TemporalConnection connection, String queue, WorkerLiveness liveness) {
         this.client = connection.client();

@@ -120,8 +120,7 @@ record RequestNeeds(Reach reach, WorkerKey key) implements AllowedSigners.Need {
 
     private byte[] open(String cluster, String sealed) {
         if (!ClusterSecrets.isFor(cluster, sealed)) {
-            throw new OperatorException(
-                    FailureKind.CREDENTIALS, "open a sealed value", cluster, "it is for another cluster", "");
+            throw FailureKind.CREDENTIALS.error("open a sealed value", cluster, "it is for another cluster", "");
         }
         return ClusterSecrets.bytes(key::open, sealed);
     }

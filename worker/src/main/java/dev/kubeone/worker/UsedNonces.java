@@ -12,14 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Stores one small file for each request of the last hour. Workers that share the directory share the records. */
-final class UsedNonces implements Nonces {
+record UsedNonces(Path directory) implements Nonces {
     private static final Duration KEPT = Duration.ofHours(1);
-
-    private final Path directory;
-
-    UsedNonces(Path directory) {
-        this.directory = directory;
-    }
 
     @Override
     public String firstUse(String nonce, String run) {

@@ -32,6 +32,7 @@ import dev.kubeone.hosts.ssh.LocalHosts;
 import dev.kubeone.hosts.ssh.SshHosts;
 import dev.kubeone.hosts.ssh.SshOptions;
 import dev.kubeone.model.messages.WorkerFacts;
+import dev.kubeone.model.threads.Daemons;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.simulation.SimulatedWorld;
 import dev.kubeone.steps.addons.objects.Components;
@@ -95,8 +96,7 @@ final class Wiring implements AutoCloseable {
     private final LostActivities lost;
     private final RunLocks locks;
     private final Optional<Monitoring> monitoring;
-    private final ScheduledExecutorService tending =
-            Executors.newSingleThreadScheduledExecutor(work -> daemon("tending", work));
+    private final ScheduledExecutorService tending = Executors.newSingleThreadScheduledExecutor(new Daemons("tending"));
 
     private Wiring(
             TemporalConnection connection,
@@ -265,12 +265,6 @@ final class Wiring implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.warn("could not check the store for unencrypted snapshots; will retry in 24 hours: {}", e.getMessage());
         }
-    }
-
-    private static Thread daemon(String name, Runnable work) {
-        var thread = new Thread(work, name);
-        thread.setDaemon(true);
-        return thread;
     }
 
     @Override

@@ -13,8 +13,8 @@ import dev.kubeone.sealing.age.AgeKey;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.testing.DevServer;
 import dev.kubeone.testing.Tier;
-import dev.kubeone.workflows.contract.BackupWorkflow;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.contract.QueryContracts;
 import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
 import io.temporal.client.WorkflowOptions;
 import java.io.IOException;
@@ -92,7 +92,7 @@ class MonitoringIT {
 
         var keys = List.of(AgeKey.generate().recipient());
         site.client()
-                .newWorkflowStub(BackupWorkflow.class, options)
+                .newWorkflowStub(QueryContracts.BackupWorkflow.class, options)
                 .handle(BackupRequest.of(BackupRequest.Action.SET_RECIPIENTS, manifest, "", keys));
         var firing = site.client().newWorkflowStub(ScheduledBackupWorkflow.class, options);
         assertThat(firing.fire(request)).contains("verified");

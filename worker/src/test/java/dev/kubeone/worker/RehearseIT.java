@@ -13,7 +13,7 @@ import dev.kubeone.model.run.RunState;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.testing.Tier;
 import dev.kubeone.workflows.contract.Names;
-import dev.kubeone.workflows.contract.RehearseWorkflow;
+import dev.kubeone.workflows.contract.QueryContracts;
 import dev.kubeone.workflows.contract.RunContracts.UpgradeWorkflow;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
@@ -54,7 +54,8 @@ class RehearseIT {
     private static Rehearsal rehearse(Site site, KubeOneCluster manifest) {
         var request = new RehearsalRequest(RunKind.UPGRADE, request(manifest, false), "", 0, List.of(), Map.of());
         return site.client()
-                .newWorkflowStub(RehearseWorkflow.class, options("rehearsal/" + manifest.name() + "/test"))
+                .newWorkflowStub(
+                        QueryContracts.RehearseWorkflow.class, options("rehearsal/" + manifest.name() + "/test"))
                 .rehearse(request);
     }
 

@@ -14,7 +14,7 @@ import dev.kubeone.sealing.Sealer;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.simulation.ExampleCluster;
 import dev.kubeone.workflows.contract.Names;
-import dev.kubeone.workflows.contract.WorkerKeyWorkflow;
+import dev.kubeone.workflows.contract.QueryContracts;
 import io.temporal.client.WorkflowOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -226,7 +226,7 @@ class SecretsIT {
                 .setTaskQueue(Names.SIMULATED_TASK_QUEUE)
                 .build();
         return site.client()
-                .newWorkflowStub(WorkerKeyWorkflow.class, options)
+                .newWorkflowStub(QueryContracts.WorkerKeyWorkflow.class, options)
                 .workerKey()
                 .publicKeyset();
     }

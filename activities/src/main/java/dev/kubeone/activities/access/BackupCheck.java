@@ -2,6 +2,7 @@ package dev.kubeone.activities.access;
 
 import dev.kubeone.model.backup.BackupStatus;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.threads.Daemons;
 import dev.kubeone.steps.snapshots.BackupStore;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -22,9 +23,7 @@ final class BackupCheck implements AutoCloseable {
                 return BackupStatus.unknown(e.failure().why());
             }
         });
-        var thread = new Thread(task, "backup check");
-        thread.setDaemon(true);
-        thread.start();
+        new Daemons("backup check").start(task);
     }
 
     BackupStatus result(Duration limit) throws InterruptedException {

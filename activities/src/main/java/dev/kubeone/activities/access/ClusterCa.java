@@ -148,11 +148,7 @@ final class ClusterCa {
     }
 
     private static OperatorException unusable(String why) {
-        return new OperatorException(
-                FailureKind.CREDENTIALS,
-                "sign a client certificate",
-                "",
-                why,
-                "check the CA in /etc/kubernetes/pki on the control planes");
+        return FailureKind.CREDENTIALS.error(
+                "sign a client certificate", "", why, "check the CA in /etc/kubernetes/pki on the control planes");
     }
 }

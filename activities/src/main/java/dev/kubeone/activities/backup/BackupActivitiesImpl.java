@@ -232,8 +232,8 @@ public final class BackupActivitiesImpl implements BackupActivities {
     }
 
     private static OperatorException invalid(BackupRequest request, String why) {
-        return new OperatorException(
-                FailureKind.USAGE, request.action().what(), request.cluster(), why, "see kubeone-client backup --help");
+        return FailureKind.USAGE.error(
+                request.action().what(), request.cluster(), why, "see kubeone-client backup --help");
     }
 
     @SuppressWarnings("try") // heartbeats are held, not used

@@ -3,7 +3,6 @@ package dev.kubeone.activities.backup;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupAnswer;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.steps.backup.HostSnapshots;
 import dev.kubeone.steps.record.ClusterHosts;
@@ -46,8 +45,7 @@ record SnapshotsOnHosts(String cluster, ClusterHosts hosts, List<HostConfig> con
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(
-                    FailureKind.RUNTIME, "list the snapshots", cluster, "the worker is stopping", "retry", e);
+            throw FailureKind.RUNTIME.error("list the snapshots", cluster, "the worker is stopping", "retry", e);
         } finally {
             threads.shutdownNow();
         }
@@ -65,8 +63,7 @@ record SnapshotsOnHosts(String cluster, ClusterHosts hosts, List<HostConfig> con
                 }
             }
         }
-        throw new OperatorException(
-                FailureKind.USAGE,
+        throw FailureKind.USAGE.error(
                 "find the backup",
                 cluster,
                 "no control plane of the manifest has a snapshot named " + name,

@@ -71,8 +71,7 @@ record Transfers(EncryptedBackups store, Mailbox mailbox) {
         try {
             return key.open(request.sealedFileKey(), BackupRequest.FILE_KEY);
         } catch (SealingException e) {
-            throw new OperatorException(
-                    FailureKind.CREDENTIALS,
+            throw FailureKind.CREDENTIALS.error(
                     "import the backup",
                     request.cluster(),
                     String.valueOf(e.getMessage()),
@@ -94,12 +93,7 @@ record Transfers(EncryptedBackups store, Mailbox mailbox) {
     }
 
     private static OperatorException interrupted(Exception cause) {
-        return new OperatorException(
-                FailureKind.RUNTIME,
-                "transfer the snapshot",
-                "",
-                String.valueOf(cause.getMessage()),
-                "run the command again",
-                cause);
+        return FailureKind.RUNTIME.error(
+                "transfer the snapshot", "", String.valueOf(cause.getMessage()), "run the command again", cause);
     }
 }

@@ -99,8 +99,7 @@ public record BundlePreparation(
                                 && KubernetesReleases.bundled()
                                         .of(version.toString())
                                         .isPresent())
-                        .orElseThrow(() -> new OperatorException(
-                                FailureKind.USAGE,
+                        .orElseThrow(() -> FailureKind.USAGE.error(
                                 "create the bundle",
                                 "",
                                 "--from " + order.from() + " is not a known Kubernetes version up to " + target,
@@ -119,8 +118,7 @@ public record BundlePreparation(
         if (new Charts(http).of(ReleaseCharts.source(release, secrets)) instanceof HelmChart.Archive archive) {
             return archive.content();
         }
-        throw new OperatorException(
-                FailureKind.CREDENTIALS,
+        throw FailureKind.CREDENTIALS.error(
                 "download the chart of Helm release " + release.releaseName(),
                 "",
                 "the registry requires credentials",
@@ -135,8 +133,7 @@ public record BundlePreparation(
                 .filter(name -> !bundle.systems().contains(name))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw new OperatorException(
-                            FailureKind.MANIFEST,
+                    throw FailureKind.MANIFEST.error(
                             "create the bundle",
                             "",
                             "packageSources.bundle.packages has " + name + ", which is not one of its systems",

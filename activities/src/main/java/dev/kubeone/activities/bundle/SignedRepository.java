@@ -45,10 +45,6 @@ final class SignedRepository {
     /** A file whose detached signature is valid, and the fingerprint of the key. */
     record Signed(String text, String signer) {}
 
-    String base() {
-        return base;
-    }
-
     Signed signed(String path, String signaturePath) throws IOException {
         var content = read(base + "/" + path);
         try {

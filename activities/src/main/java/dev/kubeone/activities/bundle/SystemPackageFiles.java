@@ -105,8 +105,7 @@ record SystemPackageFiles(
             progress.accept(title() + Count.of(items.size(), "package") + " from " + directory);
             return items;
         } catch (IOException | UncheckedIOException e) {
-            throw new OperatorException(
-                    FailureKind.MANIFEST,
+            throw FailureKind.MANIFEST.error(
                     "add the packages of " + system.name(),
                     directory.toString(),
                     FileFault.why(e),
@@ -159,8 +158,7 @@ record SystemPackageFiles(
         var why = cause instanceof UnknownHostException
                 ? "unknown host " + cause.getMessage()
                 : Http.untrusted(cause).orElseGet(() -> FileFault.why(cause));
-        return new OperatorException(
-                FailureKind.RUNTIME,
+        return FailureKind.RUNTIME.error(
                 "download the packages for " + system.name(),
                 repository,
                 why,

@@ -13,14 +13,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /** Gets the chart of a release from the manifest's files, a URL, a repository or an OCI registry. */
-public final class Charts {
+public record Charts(Http http) {
     private static final String DATA = "data:";
-
-    private final Http http;
-
-    public Charts(Http http) {
-        this.http = http;
-    }
 
     /** @throws OperatorException of a kind that is retried only if the cause may go away by itself */
     public HelmChart of(Release release) {
@@ -95,8 +89,7 @@ public final class Charts {
 
     private static OperatorException failure(
             Release release, String url, FailureKind kind, Exception cause, String next) {
-        return new OperatorException(
-                kind,
+        return kind.error(
                 "download the chart of Helm release " + release.namespace() + "/" + release.name(),
                 Http.withoutSecrets(url),
                 String.valueOf(cause.getMessage()),

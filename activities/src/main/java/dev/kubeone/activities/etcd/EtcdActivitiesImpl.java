@@ -21,17 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Implements {@link EtcdActivities}. */
-public final class EtcdActivitiesImpl implements EtcdActivities {
+public record EtcdActivitiesImpl(KnownClusters clusters, OpenRuns runs) implements EtcdActivities {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdActivitiesImpl.class);
     private static final String DEFRAGMENT = "defragment etcd";
-
-    private final KnownClusters clusters;
-    private final OpenRuns runs;
-
-    public EtcdActivitiesImpl(KnownClusters clusters, OpenRuns runs) {
-        this.clusters = clusters;
-        this.runs = runs;
-    }
 
     @Override
     public EtcdStatus observeEtcd(EtcdStatusRequest request) {

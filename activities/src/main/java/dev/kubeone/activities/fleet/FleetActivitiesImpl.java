@@ -27,20 +27,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Implements {@link FleetActivities}. */
-public final class FleetActivitiesImpl implements FleetActivities {
+public record FleetActivitiesImpl(WorkflowClient client, KnownClusters clusters, ClusterApis apis, Clock clock)
+        implements FleetActivities {
     private static final int NAMED = 3;
-
-    private final WorkflowClient client;
-    private final ClusterApis apis;
-    private final KnownClusters clusters;
-    private final Clock clock;
-
-    public FleetActivitiesImpl(WorkflowClient client, KnownClusters clusters, ClusterApis apis, Clock clock) {
-        this.client = client;
-        this.apis = apis;
-        this.clusters = clusters;
-        this.clock = clock;
-    }
 
     @Override
     public Survey surveyClusters(Survey.Request request) {

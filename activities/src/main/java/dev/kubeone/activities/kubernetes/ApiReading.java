@@ -19,18 +19,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads facts from the API. */
-final class ApiReading {
+record ApiReading(KubernetesClient client) {
     private static final List<String> CONTROL_PLANE =
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
     private static final Pattern ENDPOINT = Pattern.compile("(?m)^controlPlaneEndpoint: *[\"']?([^\"'\\s]+)");
     private static final Duration ASKED_AGAIN = Duration.ofSeconds(30);
-
-    private final KubernetesClient client;
-
-    ApiReading(KubernetesClient client) {
-        this.client = client;
-    }
 
     ApiFacts facts() {
         // The first request opens the connection, which the others share.

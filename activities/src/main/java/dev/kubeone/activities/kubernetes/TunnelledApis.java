@@ -137,8 +137,7 @@ public final class TunnelledApis implements ClusterApis {
     }
 
     private static OperatorException none(String what) {
-        return new OperatorException(
-                FailureKind.KUBERNETES_API,
+        return FailureKind.KUBERNETES_API.error(
                 what,
                 "",
                 "no control plane has admin credentials",

@@ -14,16 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Records findings and their first-seen times in the cluster, and sends one notification for each. */
-final class FindingStore {
+record FindingStore(ClusterApi api, Notices notices) {
     private static final Logger LOG = LoggerFactory.getLogger(FindingStore.class);
-
-    private final ClusterApi api;
-    private final Notices notices;
-
-    FindingStore(ClusterApi api, Notices notices) {
-        this.api = api;
-        this.notices = notices;
-    }
 
     /** Writes nothing if the findings have not changed. */
     void remember(String cluster, List<Finding> findings, long nowMs) {

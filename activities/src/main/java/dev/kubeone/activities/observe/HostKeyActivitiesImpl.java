@@ -20,20 +20,15 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads and records the keys of unknown hosts: first of bastions, then of the hosts behind known bastions. */
-public final class HostKeyActivitiesImpl implements HostKeyActivities {
+/**
+ * Reads and records the keys of unknown hosts: first of bastions, then of the hosts behind known bastions.
+ *
+ * @param forbidden whether clients may not add keys
+ */
+public record HostKeyActivitiesImpl(FirstContact contact, boolean forbidden) implements HostKeyActivities {
     private static final Logger LOG = LoggerFactory.getLogger(HostKeyActivitiesImpl.class);
     private static final String ACTION = "accept the host key";
     private static final int AT_ONCE = 50;
-
-    private final FirstContact contact;
-    private final boolean forbidden;
-
-    /** @param forbidden whether clients may not add keys */
-    public HostKeyActivitiesImpl(FirstContact contact, boolean forbidden) {
-        this.contact = contact;
-        this.forbidden = forbidden;
-    }
 
     @Override
     public HostKeysAnswer hostKeys(HostKeysRequest request) {

@@ -4,6 +4,7 @@ import dev.kubeone.activities.snapshots.ArchiveFiles;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.threads.Daemons;
 import dev.kubeone.model.tracking.KnownCluster;
 import dev.kubeone.sealing.WorkerKey;
 import dev.kubeone.sealing.age.AgeInput;
@@ -140,9 +141,7 @@ public final class ClusterStore {
 
     private <T> T bounded(Duration limit, String what, FileStore.Work<T> work) {
         var task = new FutureTask<>(() -> store.using(what, work));
-        var thread = new Thread(task, "cluster store");
-        thread.setDaemon(true);
-        thread.start();
+        new Daemons("cluster store").start(task);
         try {
             return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
@@ -157,7 +156,6 @@ public final class ClusterStore {
     }
 
     private static OperatorException unavailable(String what, String why, Exception cause) {
-        return new OperatorException(
-                FailureKind.RUNTIME, what, "", why, "check KUBEONE_SNAPSHOTS on the worker", cause);
+        return FailureKind.RUNTIME.error(what, "", why, "check KUBEONE_SNAPSHOTS on the worker", cause);
     }
 }

@@ -21,18 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What this worker knows about each cluster's name. Histories are read only for a name that the store does not have yet. */
-public final class KnownClusters {
+public record KnownClusters(ClusterStore store, EarlierManifests histories, Hosts hosts) {
     private static final Logger LOG = LoggerFactory.getLogger(KnownClusters.class);
-
-    private final ClusterStore store;
-    private final EarlierManifests histories;
-    private final Hosts hosts;
-
-    public KnownClusters(ClusterStore store, EarlierManifests histories, Hosts hosts) {
-        this.store = store;
-        this.histories = histories;
-        this.hosts = hosts;
-    }
 
     /** @throws OperatorException if the store is unavailable */
     Optional<KnownCluster> stored(String cluster) {

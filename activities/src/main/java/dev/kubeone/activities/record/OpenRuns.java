@@ -48,8 +48,7 @@ public record OpenRuns(WorkflowClient client) {
                 .filter(lock -> lock.state() == RunLock.State.WORKING
                         && !knows(cluster, lock.holder().execution()))
                 .ifPresent(lock -> {
-                    throw new OperatorException(
-                            FailureKind.HELD_BY_ANOTHER_RUN,
+                    throw FailureKind.HELD_BY_ANOTHER_RUN.error(
                             what,
                             cluster,
                             "the cluster is locked by another run: " + lock.text(),

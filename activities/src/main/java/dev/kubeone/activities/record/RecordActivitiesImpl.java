@@ -14,21 +14,13 @@ import dev.kubeone.workflows.trust.RunStart;
 import io.temporal.activity.Activity;
 import java.util.function.Supplier;
 
-/** Implements {@link RecordActivities}. */
-public final class RecordActivitiesImpl implements RecordActivities {
-    private final RunLocks locks;
-    private final KnownClusters clusters;
-    private final RecordWriter writer;
-    private final String machine;
-
-    /** @param machine the name under which other operators find this worker */
-    public RecordActivitiesImpl(RunLocks locks, KnownClusters clusters, RecordWriter writer, String machine) {
-        this.locks = locks;
-        this.clusters = clusters;
-        this.writer = writer;
-        this.machine = machine;
-    }
-
+/**
+ * Implements {@link RecordActivities}.
+ *
+ * @param machine the name under which other operators find this worker
+ */
+public record RecordActivitiesImpl(RunLocks locks, KnownClusters clusters, RecordWriter writer, String machine)
+        implements RecordActivities {
     @Override
     public boolean lockCluster(RecordRequest request) {
         var claim = request.claim();

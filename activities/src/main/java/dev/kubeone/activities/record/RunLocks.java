@@ -4,6 +4,7 @@ import dev.kubeone.hosts.Hosts;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.record.RecordPlan;
 import dev.kubeone.model.record.RunLock;
+import dev.kubeone.model.threads.Daemons;
 import dev.kubeone.model.tracking.LockClaim;
 import dev.kubeone.steps.record.LockFiles;
 import dev.kubeone.steps.record.MarkFiles;
@@ -30,8 +31,9 @@ public final class RunLocks implements AutoCloseable {
     private final OpenRuns runs;
     private final Clock clock;
     private final Map<String, HeldLock> byRun = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(RunLocks::daemon);
-    private final ExecutorService renewals = Executors.newCachedThreadPool(RunLocks::daemon);
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(new Daemons("cluster locks"));
+    private final ExecutorService renewals = Executors.newCachedThreadPool(new Daemons("cluster locks"));
 
     /** @param execution Temporal's run ID */
     record Stored(LockClaim claim, String execution) {}
@@ -131,12 +133,6 @@ public final class RunLocks implements AutoCloseable {
         } catch (OperatorException e) {
             LOG.warn("{}: {}", claim.cluster(), e.getMessage());
         }
-    }
-
-    private static Thread daemon(Runnable work) {
-        var thread = new Thread(work, "cluster locks");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** The locks stay on the hosts for the next worker. */

@@ -1,5 +1,6 @@
 package dev.kubeone.activities.run;
 
+import dev.kubeone.model.threads.Daemons;
 import io.temporal.activity.ActivityExecutionContext;
 import io.temporal.client.ActivityCanceledException;
 import io.temporal.client.ActivityCompletionException;
@@ -8,7 +9,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -24,8 +24,8 @@ public final class Heartbeats implements AutoCloseable {
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(3);
 
     private static final ScheduledExecutorService CLOCK =
-            Executors.newSingleThreadScheduledExecutor(daemons("heartbeat clock"));
-    private static final ExecutorService SENDERS = Executors.newCachedThreadPool(daemons("heartbeat"));
+            Executors.newSingleThreadScheduledExecutor(new Daemons("heartbeat clock"));
+    private static final ExecutorService SENDERS = Executors.newCachedThreadPool(new Daemons("heartbeat"));
 
     private final ActivityExecutionContext execution;
     private final Supplier<?> last;
@@ -102,13 +102,5 @@ public final class Heartbeats implements AutoCloseable {
         if (cancelled && Thread.currentThread().equals(worker)) {
             var unused = Thread.interrupted();
         }
-    }
-
-    private static ThreadFactory daemons(String name) {
-        return task -> {
-            var thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 }

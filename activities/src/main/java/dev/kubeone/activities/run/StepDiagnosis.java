@@ -3,6 +3,7 @@ package dev.kubeone.activities.run;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.threads.Daemons;
 import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.step.StepTime;
 import java.time.Duration;
@@ -63,11 +64,7 @@ final class StepDiagnosis {
     void refreshInBackground() {
         if (background.isDone() && isOlderThan(interval())) {
             background.join();
-            background = CompletableFuture.runAsync(() -> notOlderThan(interval()), task -> {
-                var thread = new Thread(task, "diagnosis");
-                thread.setDaemon(true);
-                thread.start();
-            });
+            background = CompletableFuture.runAsync(() -> notOlderThan(interval()), new Daemons("diagnosis")::start);
         }
     }
 

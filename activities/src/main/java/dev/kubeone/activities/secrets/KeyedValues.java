@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kubeone.hosts.Secret;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.ClusterSecrets;
 import dev.kubeone.sealing.SealingException;
 import dev.kubeone.sealing.WorkerKey;
@@ -23,8 +22,7 @@ public record KeyedValues(WorkerKey key) implements SealedValues {
         try {
             return ClusterSecrets.bytes(key::open, reference);
         } catch (SealingException closed) {
-            throw new OperatorException(
-                    FailureKind.CREDENTIALS,
+            throw FailureKind.CREDENTIALS.error(
                     "decrypt a sealed secret in the manifest",
                     "",
                     closed.getMessage(),

@@ -18,19 +18,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Implements {@link SupportActivities}. */
-public final class SupportActivitiesImpl implements SupportActivities {
-    private final Function<KubeOneCluster, Hosts> hosts;
-    private final RunLogs steps;
-    private final Secrets secrets;
-
-    /** @param hosts returns the hosts of a manifest's cluster */
-    public SupportActivitiesImpl(Function<KubeOneCluster, Hosts> hosts, RunLogs steps, Secrets secrets) {
-        this.hosts = hosts;
-        this.steps = steps;
-        this.secrets = secrets;
-    }
-
+/**
+ * Implements {@link SupportActivities}.
+ *
+ * @param hosts returns the hosts of a manifest's cluster
+ */
+public record SupportActivitiesImpl(Function<KubeOneCluster, Hosts> hosts, RunLogs steps, Secrets secrets)
+        implements SupportActivities {
     @Override
     public SupportAnswer collectLogs(SupportRequest request) {
         var manifest = request.manifest();

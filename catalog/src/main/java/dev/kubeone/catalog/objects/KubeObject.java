@@ -31,9 +31,4 @@ public record KubeObject(String apiVersion, String kind, String namespace, Strin
     public String toString() {
         return title();
     }
-
-    /** Returns a copy with different content. */
-    KubeObject with(ObjectNode other) {
-        return new KubeObject(apiVersion, kind, namespace, name, other);
-    }
 }

@@ -1,8 +1,6 @@
 package dev.kubeone.catalog.os;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.kubeone.catalog.resources.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,12 +102,6 @@ public final class FamilyDirectory {
     }
 
     static Optional<String> resource(String path) {
-        try (var resource = FamilyDirectory.class.getResourceAsStream(DIRECTORIES + path)) {
-            return resource == null
-                    ? Optional.empty()
-                    : Optional.of(new String(resource.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(DIRECTORIES + path, e);
-        }
+        return new Resource(FamilyDirectory.class, DIRECTORIES + path).find();
     }
 }

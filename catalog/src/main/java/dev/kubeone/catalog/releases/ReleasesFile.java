@@ -2,8 +2,7 @@ package dev.kubeone.catalog.releases;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.kubeone.catalog.resources.Resource;
 
 /** Loads the catalog of Kubernetes releases. An invalid file indicates a broken build. */
 final class ReleasesFile {
@@ -16,13 +15,7 @@ final class ReleasesFile {
     private ReleasesFile() {}
 
     static KubernetesReleases read(String resource) {
-        try (var stream = ReleasesFile.class.getClassLoader().getResourceAsStream(resource)) {
-            if (stream == null) {
-                throw new IllegalStateException(resource + " is missing from this build");
-            }
-            return YAML.readValue(stream, KubernetesReleases.class);
-        } catch (IOException e) {
-            throw new UncheckedIOException(resource + " cannot be read", e);
-        }
+        return new Resource(ReleasesFile.class, "/" + resource)
+                .read(text -> YAML.readValue(text, KubernetesReleases.class));
     }
 }

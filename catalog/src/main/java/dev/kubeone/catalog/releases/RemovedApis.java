@@ -3,8 +3,7 @@ package dev.kubeone.catalog.releases;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.catalog.objects.KubeObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.kubeone.catalog.resources.Resource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,13 +26,12 @@ public final class RemovedApis {
 
     /** Returns the bundled catalog. */
     public static RemovedApis shipped() {
-        try (var resource = RemovedApis.class.getResourceAsStream("/catalog/removed-apis.yaml")) {
-            var removed = new ArrayList<Removed>();
-            new YAMLMapper().readTree(resource).get("removed").forEach(entry -> read(entry, removed));
-            return new RemovedApis(removed);
-        } catch (IOException e) {
-            throw new UncheckedIOException("catalog/removed-apis.yaml", e);
-        }
+        var removed = new ArrayList<Removed>();
+        new Resource(RemovedApis.class, "/catalog/removed-apis.yaml")
+                .read(new YAMLMapper()::readTree)
+                .get("removed")
+                .forEach(entry -> read(entry, removed));
+        return new RemovedApis(removed);
     }
 
     private static void read(JsonNode entry, List<Removed> removed) {

@@ -56,7 +56,7 @@ public final class ConnectProxy implements HttpListener.Handler, AutoCloseable {
         for (var host : controlPlanes) {
             try {
                 var opened = SshMaster.open(host, console, acceptNewHostKeys);
-                failures.forEach(failure -> console.warn(failure.getMessage()));
+                failures.forEach(failure -> console.warn(failure.failure().sentence()));
                 console.err().println("Connected to " + opened.host());
                 master = opened;
                 return opened;
@@ -89,7 +89,7 @@ public final class ConnectProxy implements HttpListener.Handler, AutoCloseable {
                 return;
             }
             client.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(UTF_8));
-            HttpListener.daemon(() -> upload(client, ssh)).start();
+            HttpListener.THREADS.start(() -> upload(client, ssh));
             copy(ssh.getInputStream(), client.getOutputStream());
         } finally {
             ssh.destroy();
@@ -99,8 +99,7 @@ public final class ConnectProxy implements HttpListener.Handler, AutoCloseable {
     private static boolean opened(Process ssh) {
         var log = ssh.errorReader(UTF_8);
         return CompletableFuture.supplyAsync(
-                        () -> log.lines().anyMatch(line -> line.contains(OPENED)),
-                        work -> HttpListener.daemon(work).start())
+                        () -> log.lines().anyMatch(line -> line.contains(OPENED)), HttpListener.THREADS::start)
                 .completeOnTimeout(true, OPEN_SECONDS, TimeUnit.SECONDS)
                 .join();
     }

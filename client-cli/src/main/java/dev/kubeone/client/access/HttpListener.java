@@ -2,6 +2,7 @@ package dev.kubeone.client.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kubeone.model.threads.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ServerSocket;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /** Accepts HTTP connections and hands over each socket after its request headers, which the JDK's server cannot do. */
 public final class HttpListener {
+    static final Daemons THREADS = new Daemons("connection");
     private static final int HEADERS_WITHIN_MS = 60_000;
     private static final int INTERRUPT_CHECK_MS = 500;
     private static final int LONGEST_HEADERS = 64 * 1024;
@@ -28,7 +30,7 @@ public final class HttpListener {
 
     /** Serves each connection on its own thread, until the calling thread is interrupted. */
     public static void serve(ServerSocket server, Handler handler) throws IOException {
-        var threads = Executors.newCachedThreadPool(HttpListener::daemon);
+        var threads = Executors.newCachedThreadPool(THREADS);
         try {
             server.setSoTimeout(INTERRUPT_CHECK_MS);
             while (!Thread.currentThread().isInterrupted()) {
@@ -47,12 +49,6 @@ public final class HttpListener {
         head.append("Content-Type: text/plain; charset=utf-8\r\nContent-Length: " + content.length);
         client.getOutputStream().write((head + "\r\nConnection: close\r\n\r\n").getBytes(UTF_8));
         client.getOutputStream().write(content);
-    }
-
-    static Thread daemon(Runnable work) {
-        var thread = new Thread(work, "connection");
-        thread.setDaemon(true);
-        return thread;
     }
 
     private static Optional<Socket> accepted(ServerSocket server) throws IOException {

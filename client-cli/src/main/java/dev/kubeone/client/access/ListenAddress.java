@@ -23,8 +23,7 @@ public record ListenAddress(String option, String host, int port) {
     public static ListenAddress parse(String option, String text) {
         var matcher = FORM.matcher(text);
         if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > LAST_PORT) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "read " + option,
                     "",
                     "\"" + text + "\" is not a valid address",
@@ -40,8 +39,7 @@ public record ListenAddress(String option, String host, int port) {
                     ? new ServerSocket(port, BACKLOG)
                     : new ServerSocket(port, BACKLOG, InetAddress.getByName(host));
         } catch (IOException cause) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "listen on " + host + ":" + port,
                     "",
                     String.valueOf(cause.getMessage()),

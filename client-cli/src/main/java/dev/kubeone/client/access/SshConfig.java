@@ -20,8 +20,10 @@ import java.util.regex.Pattern;
 /**
  * Translates a host of the manifest into an OpenSSH configuration. As on the worker, the user's own configuration does
  * not apply. Files are linked into the directory, because ssh would expand tokens and variables in their paths.
+ *
+ * @param directory an empty directory that only the user can access
  */
-final class SshConfig {
+record SshConfig(Path directory, ConsoleContext console, boolean acceptNewHostKeys) {
     /** The alias of the host in the configuration. */
     static final String TARGET = "control-plane";
 
@@ -39,18 +41,7 @@ final class SshConfig {
               NumberOfPasswordPrompts 1
             """;
 
-    private final Path directory;
-    private final ConsoleContext console;
-    private final boolean acceptNewHostKeys;
-
     private record Login(String host, int port, String user, String key, String certificate, String pinnedKey) {}
-
-    /** @param directory an empty directory that only the user can access */
-    SshConfig(Path directory, ConsoleContext console, boolean acceptNewHostKeys) {
-        this.directory = directory;
-        this.console = console;
-        this.acceptNewHostKeys = acceptNewHostKeys;
-    }
 
     /** Returns the configuration file. */
     Path write(HostConfig host) throws IOException {
@@ -150,7 +141,6 @@ final class SshConfig {
     }
 
     private static OperatorException unusable(HostConfig host, String why) {
-        return new OperatorException(
-                FailureKind.MANIFEST, "configure ssh", host.displayName(), why, "correct the host in the manifest");
+        return FailureKind.MANIFEST.error("configure ssh", host.displayName(), why, "correct the host in the manifest");
     }
 }

@@ -43,6 +43,6 @@ final class SshFailure {
     }
 
     private static OperatorException failure(FailureKind kind, String host, String why, String next) {
-        return new OperatorException(kind, "open an SSH connection", host, why.strip(), next);
+        return kind.error("open an SSH connection", host, why.strip(), next);
     }
 }

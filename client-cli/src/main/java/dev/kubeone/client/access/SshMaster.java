@@ -93,21 +93,15 @@ final class SshMaster implements AutoCloseable {
         try {
             return builder.start();
         } catch (IOException cause) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
-                    "start ssh",
-                    "",
-                    String.valueOf(cause.getMessage()),
-                    "install the OpenSSH client",
-                    cause);
+            throw FailureKind.USAGE.error(
+                    "start ssh", "", String.valueOf(cause.getMessage()), "install the OpenSSH client", cause);
         }
     }
 
     private void awaitLogin() throws IOException {
         var output = process.inputReader(UTF_8);
         var ready = CompletableFuture.supplyAsync(
-                        () -> output.lines().anyMatch(line -> line.endsWith(READY)),
-                        work -> HttpListener.daemon(work).start())
+                        () -> output.lines().anyMatch(line -> line.endsWith(READY)), HttpListener.THREADS::start)
                 .completeOnTimeout(false, LOGIN_SECONDS, TimeUnit.SECONDS)
                 .join();
         if (!ready) {
@@ -143,8 +137,7 @@ final class SshMaster implements AutoCloseable {
                 && Files.isReadable(console.directory().resolve(name))) {
             return Files.readString(console.directory().resolve(name)).stripTrailing();
         }
-        throw new OperatorException(
-                FailureKind.CREDENTIALS,
+        throw FailureKind.CREDENTIALS.error(
                 "read the passphrase of the SSH key",
                 host.displayName(),
                 "sshPrivateKeyPassphrase does not refer to a variable or a readable file on this machine",

@@ -7,7 +7,6 @@ import dev.kubeone.manifests.loading.ListedAddon;
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.AddonScope;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.DriftKind;
@@ -67,8 +66,7 @@ final class AddonsApplyCommand extends StartRunCommand {
                 .filter(component -> component.isCalled(name))
                 .findFirst()
                 .map(component -> List.of(component.name()))
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.USAGE,
+                .orElseThrow(() -> FailureKind.USAGE.error(
                         "select the addons",
                         "",
                         "the manifest has no addon, component or Helm release named " + name,

@@ -1,7 +1,6 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.pki.Credential;
 import dev.kubeone.model.pki.RotationGoal;
@@ -63,16 +62,14 @@ final class ApplyCommand extends ConvergeCommand {
     void check() {
         super.check();
         if (rotateKey && (adopt || removeHosts)) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "rotate the encryption key",
                     "",
                     "--rotate-encryption-key changes nothing else, so it cannot be combined with --adopt or --remove-hosts",
                     "run them one after the other");
         }
         if (adopt && removeHosts) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "adopt the cluster",
                     "",
                     "--adopt changes nothing else, so it cannot be combined with --remove-hosts",

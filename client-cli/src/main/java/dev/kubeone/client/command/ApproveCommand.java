@@ -143,6 +143,6 @@ final class ApproveCommand extends Subcommand {
     }
 
     private static OperatorException failure(FailureKind kind, String cluster, String why, String next) {
-        return new OperatorException(kind, "approve", cluster, why, next);
+        return kind.error("approve", cluster, why, next);
     }
 }

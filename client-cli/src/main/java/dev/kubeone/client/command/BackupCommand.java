@@ -14,7 +14,6 @@ import dev.kubeone.model.backup.BackupAnswer;
 import dev.kubeone.model.backup.BackupRequest;
 import dev.kubeone.model.backup.BackupRequest.Action;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.workflows.backup.BackupArchive;
 import java.util.ArrayList;
@@ -223,8 +222,7 @@ final class BackupCommand extends GroupCommand {
         return target.withName((cluster, server) -> {
             var name = new Backups(server).find(cluster, backup).name();
             if (!confirmed && !console().inputIsTerminal()) {
-                throw new OperatorException(
-                        FailureKind.USAGE,
+                throw FailureKind.USAGE.error(
                         "delete the backup",
                         cluster,
                         "standard input is not a terminal, so the deletion cannot be confirmed",

@@ -6,7 +6,6 @@ import dev.kubeone.client.run.BackupSchedules;
 import dev.kubeone.client.text.ScheduleText;
 import dev.kubeone.model.backup.ScheduledBackup;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,8 +46,7 @@ final class BackupScheduleCommand extends GroupCommand {
             @Mixin RecipientsOption recipients,
             @Mixin OutputOption output) {
         if (keep < 1) {
-            throw new OperatorException(
-                    FailureKind.USAGE, "read --keep", "", keep + " is less than 1", "keep at least one backup");
+            throw FailureKind.USAGE.error("read --keep", "", keep + " is less than 1", "keep at least one backup");
         }
         var seconds = DurationOptions.read("--keep-for", keepFor).toSeconds();
         var when = times.complete();

@@ -6,7 +6,6 @@ import dev.kubeone.client.text.Table;
 import dev.kubeone.manifests.bundle.Blob;
 import dev.kubeone.manifests.bundle.BundleFile;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -61,8 +60,7 @@ final class BundleCommand extends GroupCommand {
         if (wanted == null
                 || wanted.systems().isEmpty()
                 || wanted.architectures().isEmpty()) {
-            throw new OperatorException(
-                    FailureKind.MANIFEST,
+            throw FailureKind.MANIFEST.error(
                     "create the bundle",
                     manifest.file(),
                     "packageSources.bundle names no system or no architecture",

@@ -1,7 +1,6 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 
 /** Validates a cluster name before it is sent to the server. */
 final class ClusterName {
@@ -11,8 +10,7 @@ final class ClusterName {
         if (name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,252}")) {
             return name;
         }
-        throw new OperatorException(
-                FailureKind.USAGE,
+        throw FailureKind.USAGE.error(
                 "find the cluster",
                 "",
                 "\"" + name + "\" is not a valid cluster name",

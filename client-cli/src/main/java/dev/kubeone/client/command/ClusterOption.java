@@ -96,12 +96,8 @@ final class ClusterOption extends CommandPart {
      */
     String name(String cluster) {
         if (!cluster.isEmpty() && file != null) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
-                    "find the cluster",
-                    "",
-                    "a cluster name and -m are mutually exclusive",
-                    "specify only one of them");
+            throw FailureKind.USAGE.error(
+                    "find the cluster", "", "a cluster name and -m are mutually exclusive", "specify only one of them");
         }
         return cluster.isEmpty() ? "" : ClusterName.checked(cluster);
     }

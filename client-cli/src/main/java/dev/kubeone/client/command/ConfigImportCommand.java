@@ -11,7 +11,6 @@ import dev.kubeone.manifests.loading.ManifestRefusedException;
 import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.manifests.reading.ManifestProblem;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -152,8 +151,7 @@ final class ConfigImportCommand extends Subcommand {
                 .or(() -> Optional.of("--name")
                         .filter(any -> file.isEmpty() && problem.path().equals("name")))
                 .ifPresent(flag -> {
-                    throw new OperatorException(
-                            FailureKind.MANIFEST,
+                    throw FailureKind.MANIFEST.error(
                             "import the cluster",
                             flag,
                             problem.message(),

@@ -6,7 +6,6 @@ import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.Answer;
 import dev.kubeone.model.messages.DecisionRequest;
 import dev.kubeone.model.messages.LimitRequest;
@@ -63,8 +62,7 @@ final class DecisionOptions extends CommandPart {
         var runs = new Runs(server);
         var description = runs.latest(cluster).describe();
         if (!description.state().open()) {
-            throw new OperatorException(
-                    FailureKind.REFUSED_BY_GUARD,
+            throw FailureKind.REFUSED_BY_GUARD.error(
                     "terminate the run",
                     cluster,
                     "run " + description.runId() + " has already finished (" + description.stateText() + ")",

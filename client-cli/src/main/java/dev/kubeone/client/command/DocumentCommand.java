@@ -2,7 +2,6 @@ package dev.kubeone.client.command;
 
 import dev.kubeone.client.compat.CommandDocuments;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -44,13 +43,8 @@ final class DocumentCommand extends Subcommand {
                         LinkOption.NOFOLLOW_LINKS);
             }
         } catch (IOException cause) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
-                    "write the documents",
-                    directory,
-                    cause.toString(),
-                    "specify a writable directory with -o",
-                    cause);
+            throw FailureKind.USAGE.error(
+                    "write the documents", directory, cause.toString(), "specify a writable directory with -o", cause);
         }
         notice("Wrote " + files.size() + " files to " + target);
         return 0;

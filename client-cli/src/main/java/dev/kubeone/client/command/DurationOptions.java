@@ -4,6 +4,7 @@ import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.fields.DurationText;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 
 /** Parses duration flags such as {@code 30s} or {@code 2h}. */
 final class DurationOptions {
@@ -20,10 +21,9 @@ final class DurationOptions {
     /** Parses the lifetime of a certificate, in whole seconds. */
     static Duration lifetime(String option, String text) {
         return DurationText.parse(text)
-                .map(length -> length.withNanos(0))
+                .map(length -> length.truncatedTo(ChronoUnit.SECONDS))
                 .filter(length -> !length.isZero() && length.compareTo(DurationText.LONGEST_IN_GO) <= 0)
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.USAGE,
+                .orElseThrow(() -> FailureKind.USAGE.error(
                         "read " + option,
                         "",
                         "\"" + text + "\" is not a duration between one second and 292 years",
@@ -40,11 +40,7 @@ final class DurationOptions {
     }
 
     private static OperatorException wrong(String option, String text, String why) {
-        return new OperatorException(
-                FailureKind.USAGE,
-                "read " + option,
-                "",
-                "\"" + text + "\" " + why,
-                "use a duration such as 30s, 10m, 2h or 1d");
+        return FailureKind.USAGE.error(
+                "read " + option, "", "\"" + text + "\" " + why, "use a duration such as 30s, 10m, 2h or 1d");
     }
 }

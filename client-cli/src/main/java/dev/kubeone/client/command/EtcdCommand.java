@@ -11,7 +11,6 @@ import dev.kubeone.model.etcd.Defragmented;
 import dev.kubeone.model.etcd.EtcdAlarm;
 import dev.kubeone.model.etcd.EtcdStatus;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.health.Health;
 import java.util.List;
 import java.util.function.Consumer;
@@ -133,8 +132,7 @@ final class EtcdCommand extends GroupCommand {
                 warn("etcd stays read-only until its NOSPACE alarm is disarmed: kubeone-client etcd disarm --all");
             }
             if (!result.skipped().isEmpty()) {
-                throw new OperatorException(
-                        FailureKind.DONE_IN_PART,
+                throw FailureKind.DONE_IN_PART.error(
                         DEFRAGMENT,
                         status.cluster(),
                         "skipped because not healthy: " + String.join(", ", result.skipped()),
@@ -173,5 +171,27 @@ final class EtcdCommand extends GroupCommand {
             result.warnings().forEach(this::warn);
             return 0;
         });
+    }
+
+    /** Selects one etcd member or all of them. */
+    static final class EtcdMemberArgument extends CommandPart {
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "MEMBER",
+                description = "Member name, host or hexadecimal ID.")
+        private String member = "";
+
+        @Option(names = "--all", description = "Select all members.")
+        private boolean all;
+
+        /** Returns the member, or "" for all. */
+        String selected() {
+            if (all != member.isEmpty()) {
+                throw invalid(
+                        all ? "a member name and --all are mutually exclusive" : "specify a member name or --all");
+            }
+            return member;
+        }
     }
 }

@@ -12,13 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** Reports why a command failed in one line. The stack trace is printed only with {@code --debug}. */
-final class FailureReport implements IExecutionExceptionHandler {
-    private final RootCommand root;
-
-    FailureReport(RootCommand root) {
-        this.root = root;
-    }
-
+record FailureReport(RootCommand root) implements IExecutionExceptionHandler {
     @Override
     public int handleExecutionException(Exception problem, CommandLine command, ParseResult parsed) {
         if (problem instanceof ParameterException usage) {

@@ -49,8 +49,7 @@ final class FixOption {
     }
 
     private static OperatorException unknown(String word) {
-        return new OperatorException(
-                FailureKind.USAGE,
+        return FailureKind.USAGE.error(
                 "read --fix",
                 "",
                 "\"" + word + "\" is not a repairable kind of drift",

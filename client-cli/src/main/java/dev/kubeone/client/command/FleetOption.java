@@ -111,7 +111,6 @@ final class FleetOption extends CommandPart {
     }
 
     private static OperatorException unreadable(String what, String where, String why, @Nullable Exception cause) {
-        return new OperatorException(
-                FailureKind.MANIFEST, what, where, why, "specify a fleet file in UTF-8 with -f FILE", cause);
+        return FailureKind.MANIFEST.error(what, where, why, "specify a fleet file in UTF-8 with -f FILE", cause);
     }
 }

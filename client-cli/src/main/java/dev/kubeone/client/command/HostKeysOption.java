@@ -74,8 +74,7 @@ final class HostKeysOption extends CommandPart {
                 .forEach(key -> notice(
                         "  " + key.name() + " (" + key.host() + " port " + key.port() + ")  " + key.fingerprint()));
         if (!accepted && !confirmedByUser()) {
-            throw new OperatorException(
-                    FailureKind.HOST_KEY_MISMATCH,
+            throw FailureKind.HOST_KEY_MISMATCH.error(
                     "accept new host keys",
                     "",
                     "the keys were not confirmed; nothing was changed",

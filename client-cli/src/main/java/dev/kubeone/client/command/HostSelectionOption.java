@@ -48,6 +48,6 @@ final class HostSelectionOption {
     }
 
     private static OperatorException usage(String why, String next) {
-        return new OperatorException(FailureKind.USAGE, "select hosts", "", why, next);
+        return FailureKind.USAGE.error("select hosts", "", why, next);
     }
 }

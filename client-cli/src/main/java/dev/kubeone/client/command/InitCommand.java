@@ -175,6 +175,6 @@ final class InitCommand extends Subcommand {
     }
 
     private static OperatorException refused(String why, String next) {
-        return new OperatorException(FailureKind.USAGE, "initialize the cluster directory", "", why, next);
+        return FailureKind.USAGE.error("initialize the cluster directory", "", why, next);
     }
 }

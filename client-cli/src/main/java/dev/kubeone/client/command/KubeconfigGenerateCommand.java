@@ -82,6 +82,6 @@ final class KubeconfigGenerateCommand extends Subcommand {
     }
 
     private static OperatorException usage(String why, String next) {
-        return new OperatorException(FailureKind.USAGE, "generate a kubeconfig", "", why, next);
+        return FailureKind.USAGE.error("generate a kubeconfig", "", why, next);
     }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** Rebuilds a parsed command line in the form in which it can be suggested again. */
-final class ParsedCommand {
+record ParsedCommand(ParseResult parsed, Path directory) {
     private static final List<String> MANIFEST = List.of("--manifest", "--tfjson", "--credentials");
 
     private static final String APPROVE = "--auto-approve";
@@ -22,14 +22,6 @@ final class ParsedCommand {
     private static final Set<String> OMITTED = Set.of(APPROVE, "--detach", "--output");
 
     private static final Set<String> PATHS = Set.of("FILE", "SOURCE", "ARCHIVE", "DIR");
-
-    private final ParseResult parsed;
-    private final Path directory;
-
-    private ParsedCommand(ParseResult parsed, Path directory) {
-        this.parsed = parsed;
-        this.directory = directory;
-    }
 
     /** Paths become absolute, because in another directory the same name can be the manifest of another cluster. */
     static StartCommand of(ParseResult root, Dialect dialect, Path directory) {

@@ -1,8 +1,6 @@
 package dev.kubeone.client.command;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.Properties;
+import dev.kubeone.catalog.resources.Resource;
 import picocli.CommandLine.IVersionProvider;
 
 /** Provides the version recorded at build time. */
@@ -13,12 +11,8 @@ final class ProductVersion implements IVersionProvider {
     }
 
     static String text() {
-        var properties = new Properties();
-        try (var file = ProductVersion.class.getResourceAsStream("version.properties")) {
-            properties.load(file);
-        } catch (IOException cause) {
-            throw new UncheckedIOException("could not read the client version", cause);
-        }
-        return properties.getProperty("version");
+        return new Resource(ProductVersion.class, "version.properties")
+                .properties()
+                .getProperty("version");
     }
 }

@@ -41,12 +41,8 @@ final class ProviderOption {
                 .sorted()
                 .toList();
         providers.stream().filter(name -> !known.contains(name)).findFirst().ifPresent(name -> {
-            throw new OperatorException(
-                    FailureKind.USAGE,
-                    "read --provider",
-                    "",
-                    name + " is not a provider",
-                    "use one of " + String.join(", ", known));
+            throw FailureKind.USAGE.error(
+                    "read --provider", "", name + " is not a provider", "use one of " + String.join(", ", known));
         });
         var kept = tags(components.stream()
                 .filter(component ->

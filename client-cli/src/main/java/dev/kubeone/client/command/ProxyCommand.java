@@ -5,7 +5,6 @@ import dev.kubeone.client.access.HttpListener;
 import dev.kubeone.client.access.ListenAddress;
 import dev.kubeone.client.server.HostKind;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,8 +39,7 @@ final class ProxyCommand extends Subcommand {
         var address = ListenAddress.parse("--listen", listen);
         var cluster = manifest.read().manifest();
         if (HostKind.of(console()) == HostKind.SIMULATED) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "start the proxy",
                     cluster.name(),
                     "simulated hosts accept no SSH connections",

@@ -1,7 +1,6 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.sealing.age.AgeKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +19,7 @@ final class RecipientsOption {
     /** The error does not show the value, which may be a private key. */
     List<String> checked() {
         if (!recipients.stream().allMatch(AgeKey::isRecipient)) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "read --recipient",
                     "",
                     "the value is not a valid age public key",

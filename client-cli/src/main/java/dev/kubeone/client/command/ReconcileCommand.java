@@ -6,7 +6,6 @@ import dev.kubeone.client.follow.Screen;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Command;
@@ -49,8 +48,7 @@ final class ReconcileCommand extends StartRunCommand {
         if (!every.isEmpty()) {
             DurationOptions.round("--every", every);
             if (!approved()) {
-                throw new OperatorException(
-                        FailureKind.USAGE, "read --every", "", "repeated runs cannot prompt for approval", "add -y");
+                throw FailureKind.USAGE.error("read --every", "", "repeated runs cannot prompt for approval", "add -y");
             }
         }
     }

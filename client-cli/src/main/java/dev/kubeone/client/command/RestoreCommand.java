@@ -11,7 +11,6 @@ import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupRequest;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import java.util.List;
@@ -60,8 +59,7 @@ final class RestoreCommand extends OneOffCommand {
     @Override
     void check() {
         if (backup.isEmpty() == file.isEmpty()) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "choose the backup",
                     "",
                     "exactly one of BACKUP and --file is required",
@@ -83,8 +81,7 @@ final class RestoreCommand extends OneOffCommand {
         if (!file.isEmpty() && snapshot.isEmpty()) {
             var archived = key.archive(file).backup();
             if (!archived.cluster().equals(loaded.manifest().name())) {
-                throw new OperatorException(
-                        FailureKind.REFUSED_BY_GUARD,
+                throw FailureKind.REFUSED_BY_GUARD.error(
                         "restore the archive",
                         file,
                         "it belongs to cluster " + archived.cluster() + ", but the manifest names "

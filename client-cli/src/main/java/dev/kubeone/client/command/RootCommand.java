@@ -218,8 +218,7 @@ public final class RootCommand implements Runnable {
     /** @throws OperatorException of kind USAGE if the operator wants to type a password for a schedule */
     void refuseSudoPrompt() {
         if (askSudoPassword) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "store the schedule",
                     "",
                     "a password from " + ASK_SUDO_PASSWORD + " is not stored, so no firing could use it",

@@ -76,6 +76,6 @@ final class RotateCommand extends OneOffCommand {
     }
 
     private static OperatorException usage(String why, String next) {
-        return new OperatorException(FailureKind.USAGE, "rotate a credential", "", why, next);
+        return FailureKind.USAGE.error("rotate a credential", "", why, next);
     }
 }

@@ -6,10 +6,12 @@ import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.text.ScheduleText;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
+import dev.kubeone.model.plan.RunKind;
 import io.temporal.client.schedules.ScheduleHandle;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -202,5 +204,29 @@ final class ScheduleCommand extends GroupCommand {
     static final class Name {
         @Parameters(paramLabel = "CLUSTER", description = "Cluster name.")
         private String name;
+    }
+
+    /** The {@code --patch} flag of a schedule. */
+    static final class SchedulePatchOption {
+        @Option(
+                names = "--patch",
+                paramLabel = "UPDATES",
+                description =
+                        "Operating system updates to install after each reconciliation within upgrade.windows: all, "
+                                + "security or none (default).")
+        private @Nullable Updates updates;
+
+        private enum Updates {
+            all,
+            security,
+            none
+        }
+
+        /** Without the flag, returns the options unchanged. */
+        RunOptions addTo(RunOptions options) {
+            return updates == null
+                    ? options
+                    : options.and(new RunKind.PatchOptions(updates != Updates.none, updates == Updates.security, 0));
+        }
     }
 }

@@ -7,7 +7,6 @@ import dev.kubeone.client.run.UnsignedRuns;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.terminal.Question;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.workflows.schedules.StoredSchedule;
 import java.util.List;
@@ -81,8 +80,7 @@ final class SignCommand extends Subcommand {
 
     private boolean confirmed() {
         if (!console().inputIsTerminal()) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "confirm signing",
                     "",
                     "standard input is not a terminal, so nothing was signed",

@@ -104,8 +104,7 @@ final class SingleNodeCommand extends ConvergeCommand {
     @Override
     int carryOut(InteractiveRun run, Screen screen, ManifestFile sealed, Server server) {
         if (!server.local()) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "manage a cluster on this machine",
                     server.address(),
                     "a Temporal server is configured, and its workers do not run commands on this machine",
@@ -115,6 +114,6 @@ final class SingleNodeCommand extends ConvergeCommand {
     }
 
     private static OperatorException usage(String flag, String why, String next) {
-        return new OperatorException(FailureKind.USAGE, "read " + flag, "", why, next);
+        return FailureKind.USAGE.error("read " + flag, "", why, next);
     }
 }

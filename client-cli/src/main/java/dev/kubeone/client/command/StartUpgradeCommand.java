@@ -1,7 +1,6 @@
 package dev.kubeone.client.command;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.plan.RunKind;
 import picocli.CommandLine.Command;
@@ -45,8 +44,7 @@ final class StartUpgradeCommand extends StartRunCommand {
     @Override
     RunOptions options() {
         if (securityOnly && !patch) {
-            throw new OperatorException(
-                    FailureKind.USAGE, "upgrade", "", "--security-only applies only to --patch", "add --patch");
+            throw FailureKind.USAGE.error("upgrade", "", "--security-only applies only to --patch", "add --patch");
         }
         var options = hosts.addTo(losses.addTo(RunOptions.of(new RunKind.UpgradeOptions(approveEach.each()))));
         return patch

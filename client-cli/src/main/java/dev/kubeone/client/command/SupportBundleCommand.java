@@ -4,7 +4,6 @@ import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.support.BundleArchive;
 import dev.kubeone.client.support.SupportBundle;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.HostSelection;
@@ -98,8 +97,7 @@ final class SupportBundleCommand extends Subcommand {
     private List<HostConfig> selected(KubeOneCluster cluster) {
         for (var name : hosts) {
             if (!cluster.hasHost(name)) {
-                throw new OperatorException(
-                        FailureKind.USAGE,
+                throw FailureKind.USAGE.error(
                         "select hosts",
                         "",
                         "no host in the manifest is called " + name,

@@ -104,7 +104,6 @@ final class TimesOption {
     }
 
     private static OperatorException wrong(String what, String why) {
-        return new OperatorException(
-                FailureKind.USAGE, "read " + what, "", why, "see kubeone-client schedule create --help");
+        return FailureKind.USAGE.error("read " + what, "", why, "see kubeone-client schedule create --help");
     }
 }

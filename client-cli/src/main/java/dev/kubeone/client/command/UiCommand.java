@@ -6,7 +6,6 @@ import dev.kubeone.client.access.ListenAddress;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.contract.Names;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,8 +68,7 @@ final class UiCommand extends Subcommand {
     private static String page(Server server, String cluster) {
         var query = cluster.isEmpty() ? "" : "WorkflowId=\"" + Names.clusterWorkflow(cluster) + "\"";
         return server.listLink(query)
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.USAGE,
+                .orElseThrow(() -> FailureKind.USAGE.error(
                         "find the Web UI",
                         server.address(),
                         server.complete() ? "its address is unknown" : "the in-memory test server has none",

@@ -8,11 +8,7 @@ final class Unsupported {
     private Unsupported() {}
 
     static OperatorException of(String action, String commandOrFlag, String replacement) {
-        return new OperatorException(
-                FailureKind.USAGE,
-                action,
-                "",
-                "this version does not support " + commandOrFlag + "; nothing was changed",
-                replacement);
+        return FailureKind.USAGE.error(
+                action, "", "this version does not support " + commandOrFlag + "; nothing was changed", replacement);
     }
 }

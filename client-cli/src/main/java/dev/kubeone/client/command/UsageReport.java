@@ -9,15 +9,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Prints a usage error, any suggestions, and a pointer to the help. */
-final class UsageReport implements IParameterExceptionHandler {
+record UsageReport(ConsoleContext console) implements IParameterExceptionHandler {
     /** With the kubeone launcher, {@code local} installs a cluster and has no subcommands. */
     private static final Pattern LOCAL_MODE = Pattern.compile("kubeone local ((status|start|stop|logs)\\b.*)");
-
-    private final ConsoleContext console;
-
-    UsageReport(ConsoleContext console) {
-        this.console = console;
-    }
 
     @Override
     public int handleParseException(ParameterException problem, String[] arguments) {

@@ -38,8 +38,7 @@ public record ClusterFiles(Optional<Path> kubeconfig, Optional<Path> backup) {
     }
 
     private static OperatorException unwritable(Path file, String what, String why, String next) {
-        return new OperatorException(
-                FailureKind.USAGE, "write " + what, file.toString(), why + "; nothing was changed", next);
+        return FailureKind.USAGE.error("write " + what, file.toString(), why + "; nothing was changed", next);
     }
 
     /** Warns that the files are not written because of a flag. */

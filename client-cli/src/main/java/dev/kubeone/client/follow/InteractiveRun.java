@@ -99,8 +99,7 @@ public final class InteractiveRun {
     }
 
     private OperatorException cannotPrompt() {
-        return new OperatorException(
-                FailureKind.USAGE,
+        return FailureKind.USAGE.error(
                 "prompt for approval",
                 "",
                 "standard input is not a terminal; nothing was changed",

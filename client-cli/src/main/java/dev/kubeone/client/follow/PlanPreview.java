@@ -111,8 +111,7 @@ public final class PlanPreview {
 
     private static OperatorException noPlan(String cluster, Optional<Failure> failure, String silence) {
         return failure.map(OperatorException::new)
-                .orElseGet(() -> new OperatorException(
-                        FailureKind.RUNTIME,
+                .orElseGet(() -> FailureKind.RUNTIME.error(
                         "plan",
                         cluster,
                         silence.isEmpty() ? "no worker returned the plan" : silence,

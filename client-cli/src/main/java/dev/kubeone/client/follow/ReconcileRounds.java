@@ -28,23 +28,12 @@ import java.util.List;
  * Reconciles a cluster periodically until the process exits, and prints one line per round. This replaces a schedule on
  * servers that do not support schedules. A round that cannot start is reported and skipped; later rounds are not
  * affected.
+ *
+ * @param every the interval between the starts of two rounds
  */
-public final class ReconcileRounds {
+public record ReconcileRounds(Screen screen, Server server, Duration every, RunOptions options) {
     private static final PrintStream NOWHERE =
             new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-
-    private final Screen screen;
-    private final Server server;
-    private final Duration every;
-    private final RunOptions options;
-
-    /** @param every the interval between the starts of two rounds */
-    public ReconcileRounds(Screen screen, Server server, Duration every, RunOptions options) {
-        this.screen = screen;
-        this.server = server;
-        this.every = every;
-        this.options = options;
-    }
 
     /** Returns the exit code when this thread is interrupted. */
     public int untilInterrupted(ManifestFile file) {

@@ -11,7 +11,6 @@ import dev.kubeone.client.text.RolloutText;
 import dev.kubeone.client.text.UtcTime;
 import dev.kubeone.client.watch.Detach;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.fleet.ClusterProgress;
 import dev.kubeone.model.fleet.FleetRequest;
 import dev.kubeone.model.fleet.RolloutStatus;
@@ -93,12 +92,8 @@ public final class RolloutFollower {
                             status.awaitedWave().isEmpty() || wave.name().equals(status.awaitedWave()))
                     .toList()));
             if (!approved && !screen.console().inputIsTerminal()) {
-                throw new OperatorException(
-                        FailureKind.USAGE,
-                        "prompt for approval",
-                        "",
-                        "standard input is not a terminal; nothing was approved",
-                        "add -y");
+                throw FailureKind.USAGE.error(
+                        "prompt for approval", "", "standard input is not a terminal; nothing was approved", "add -y");
             }
             if (!approved && !confirmed(status)) {
                 screen.say("Nothing was approved. The rollout keeps waiting.");
@@ -112,8 +107,7 @@ public final class RolloutFollower {
     public int retry(String cluster, String reason) {
         var status = rollout.open("retry");
         if (status.state() == RunState.CANCELLING) {
-            throw new OperatorException(
-                    FailureKind.REFUSED_BY_GUARD,
+            throw FailureKind.REFUSED_BY_GUARD.error(
                     "retry",
                     rollout.fleet(),
                     "the rollout is being cancelled; nothing was retried",

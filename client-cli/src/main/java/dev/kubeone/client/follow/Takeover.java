@@ -10,21 +10,10 @@ import dev.kubeone.model.run.RunStatus;
 /**
  * Cancels the active run of a cluster before a reset. It sends the same decision as {@code cancel}, so the cancellation
  * is recorded and running steps finish first.
+ *
+ * @param agreed whether to skip the prompt
  */
-final class Takeover {
-    private final Screen screen;
-    private final Server server;
-    private final Runs runs;
-    private final boolean agreed;
-
-    /** @param agreed whether to skip the prompt */
-    Takeover(Screen screen, Server server, Runs runs, boolean agreed) {
-        this.screen = screen;
-        this.server = server;
-        this.runs = runs;
-        this.agreed = agreed;
-    }
-
+record Takeover(Screen screen, Server server, Runs runs, boolean agreed) {
     /**
      * Returns true once the run has finished and the cluster is unlocked. Returns false if the user declines, or if the
      * other run is a reset that is making progress.

@@ -64,8 +64,7 @@ public record BundleCreation(ConsoleContext console, ManifestFile file, PackageS
             order.blobs().delete();
             return digest;
         } catch (IOException e) {
-            throw new OperatorException(
-                    FailureKind.RUNTIME,
+            throw FailureKind.RUNTIME.error(
                     "write the bundle",
                     output.toString(),
                     FileFault.why(e),
@@ -73,15 +72,14 @@ public record BundleCreation(ConsoleContext console, ManifestFile file, PackageS
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(
-                    FailureKind.CANCELLED, "create the bundle", "", "interrupted", "run the command again to resume");
+            throw FailureKind.CANCELLED.error(
+                    "create the bundle", "", "interrupted", "run the command again to resume");
         }
     }
 
     private BundleOrder.Answer prepare(BundleOrder order) throws IOException, InterruptedException {
         var worker = Launcher.worker(console)
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.USAGE,
+                .orElseThrow(() -> FailureKind.USAGE.error(
                         "create the bundle",
                         "",
                         "kubeone-worker, which renders charts and addons, was not found",

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.json.Json;
 import dev.kubeone.transfer.http.Http;
 import dev.kubeone.transfer.registry.RegistryLogin.Credentials;
@@ -71,8 +70,7 @@ final class DockerLogins {
             return helped.or(() -> stored(entry(config.path("auths"), host)));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             // Without the cause, which may quote a password.
-            throw new OperatorException(
-                    FailureKind.CREDENTIALS,
+            throw FailureKind.CREDENTIALS.error(
                     "read the registry logins",
                     file.toString(),
                     "the file is not a valid Docker configuration",

@@ -34,8 +34,7 @@ final class Registries {
         try {
             http.tls();
         } catch (IOException e) {
-            throw new OperatorException(
-                    FailureKind.USAGE, "copy images", "", FileFault.why(e), "correct the setting", e);
+            throw FailureKind.USAGE.error("copy images", "", FileFault.why(e), "correct the setting", e);
         }
         logins = new DockerLogins(console);
         conf = RegistriesConf.read(console);
@@ -116,6 +115,6 @@ final class Registries {
     }
 
     static OperatorException failure(FailureKind kind, String image, String why, String next) {
-        return new OperatorException(kind, "copy an image", image, why, next);
+        return kind.error("copy an image", image, why, next);
     }
 }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
-import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,8 +45,7 @@ record RegistriesConf(Map<String, JsonNode> byPrefix) {
                                     table));
                 }
             } catch (IOException e) {
-                throw new OperatorException(
-                        FailureKind.USAGE,
+                throw FailureKind.USAGE.error(
                         "read the registries' settings",
                         current.toString(),
                         FileFault.why(e).lines().map(String::strip).collect(Collectors.joining(" ")),

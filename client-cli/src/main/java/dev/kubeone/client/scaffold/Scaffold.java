@@ -84,7 +84,6 @@ public final class Scaffold {
     }
 
     private static OperatorException failure(Path directory, String why, String next, @Nullable Exception cause) {
-        return new OperatorException(
-                FailureKind.USAGE, "write a new cluster's files", directory.toString(), why, next, cause);
+        return FailureKind.USAGE.error("write a new cluster's files", directory.toString(), why, next, cause);
     }
 }

@@ -30,8 +30,7 @@ public final class Question {
                 echo("echo");
             }
             if (line == null || line.isEmpty()) {
-                throw new OperatorException(
-                        FailureKind.USAGE,
+                throw FailureKind.USAGE.error(
                         "read the " + name,
                         "",
                         "nothing was entered",

@@ -26,11 +26,6 @@ public record HostRow(String host, int done, int total, StepStatus current) {
                 .toList();
     }
 
-    /** Returns the start time of the current step in epoch milliseconds, or 0. */
-    public long sinceMs() {
-        return current.startedAtMs();
-    }
-
     private static HostRow row(String host, List<StepStatus> steps) {
         var done = steps.stream().filter(HostRow::counts).count();
         return new HostRow(host, (int) done, steps.size(), current(steps));

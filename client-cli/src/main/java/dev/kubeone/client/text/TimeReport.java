@@ -2,7 +2,6 @@ package dev.kubeone.client.text;
 
 import dev.kubeone.model.plan.CriticalPath;
 import dev.kubeone.model.plan.Lane;
-import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
@@ -39,10 +38,6 @@ public final class TimeReport {
     /** @param stages the stages of the plan; if empty because the plan could not be read, steps are listed ungrouped */
     public static List<String> lines(RunStatus status, List<Stage> stages) {
         return new TimeReport(status, parts(status, stages)).lines();
-    }
-
-    public static List<String> lines(RunStatus status, Plan plan) {
-        return lines(status, plan.stages());
     }
 
     // Gaps between stages count as overhead.

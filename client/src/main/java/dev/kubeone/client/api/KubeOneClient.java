@@ -79,8 +79,7 @@ public final class KubeOneClient implements AutoCloseable {
         var last = new Watch(run, WatchView.of(progress), console.clock(), () -> server.restartDeadWorker(() -> {}))
                 .until(status -> status.state().waitsForPerson());
         var status = last.status()
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.RUNTIME,
+                .orElseThrow(() -> FailureKind.RUNTIME.error(
                         "follow the run",
                         reference.workflowId(),
                         last.silence(),

@@ -45,13 +45,8 @@ public final class BackupDownload {
                 }
                 return answer;
             } catch (IOException e) {
-                throw new OperatorException(
-                        FailureKind.USAGE,
-                        "write " + what,
-                        "standard output",
-                        String.valueOf(e.getMessage()),
-                        "specify a file",
-                        e);
+                throw FailureKind.USAGE.error(
+                        "write " + what, "standard output", String.valueOf(e.getMessage()), "specify a file", e);
             }
         }
     }
@@ -89,8 +84,7 @@ public final class BackupDownload {
     }
 
     private static OperatorException damaged(BackupRequest request, String fault, @Nullable Exception cause) {
-        return new OperatorException(
-                FailureKind.RUNTIME,
+        return FailureKind.RUNTIME.error(
                 request.action().what(),
                 request.cluster(),
                 "the received file " + fault,

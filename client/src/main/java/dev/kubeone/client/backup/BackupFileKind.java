@@ -58,22 +58,13 @@ enum BackupFileKind {
     static void requireArchive(Path path) {
         var kind = of(path);
         if (kind != ARCHIVE) {
-            throw new OperatorException(
-                    FailureKind.REFUSED_BY_GUARD,
-                    "read the backup",
-                    path.toString(),
-                    "the file is " + kind.description,
-                    kind.next);
+            throw FailureKind.REFUSED_BY_GUARD.error(
+                    "read the backup", path.toString(), "the file is " + kind.description, kind.next);
         }
     }
 
     static OperatorException unreadable(Path path, IOException cause) {
-        return new OperatorException(
-                FailureKind.USAGE,
-                "read the backup",
-                path.toString(),
-                FileFault.why(cause),
-                "specify a readable file",
-                cause);
+        return FailureKind.USAGE.error(
+                "read the backup", path.toString(), FileFault.why(cause), "specify a readable file", cause);
     }
 }

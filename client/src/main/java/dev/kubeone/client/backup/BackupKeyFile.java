@@ -90,8 +90,7 @@ public record BackupKeyFile(Path path, boolean named) {
         } catch (FileAlreadyExistsException byAnotherCommand) {
             return false;
         } catch (IOException e) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "create the backup key",
                     path.toString(),
                     FileFault.why(e),
@@ -101,8 +100,7 @@ public record BackupKeyFile(Path path, boolean named) {
     }
 
     private OperatorException unusable(String why, @Nullable IOException cause) {
-        return new OperatorException(
-                FailureKind.CREDENTIALS,
+        return FailureKind.CREDENTIALS.error(
                 "read the backup key",
                 path.toString(),
                 why,

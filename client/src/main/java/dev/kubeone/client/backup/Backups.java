@@ -7,7 +7,6 @@ import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.backup.BackupRequest;
 import dev.kubeone.model.backup.BackupRequest.Action;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,8 +33,7 @@ public final class Backups {
         var cluster = manifest.name();
         var named = manifest.backupRecipients();
         if (!given.isEmpty() && !named.isEmpty()) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "set the recipients of backups",
                     cluster,
                     "the manifest names them in backupRecipients",
@@ -51,8 +49,7 @@ public final class Backups {
         }
         if (given.isEmpty() && key.named() && !current.isEmpty()) {
             if (key.recipients().stream().noneMatch(current::contains)) {
-                throw new OperatorException(
-                        FailureKind.CREDENTIALS,
+                throw FailureKind.CREDENTIALS.error(
                         "check the backup key",
                         cluster,
                         key.path() + " cannot decrypt this cluster's backups",
@@ -87,8 +84,7 @@ public final class Backups {
         return candidates(cluster, LATEST).stream()
                 .filter(Backup::full)
                 .findFirst()
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.USAGE,
+                .orElseThrow(() -> FailureKind.USAGE.error(
                         "find the backup",
                         cluster,
                         "the cluster has no full backup, and a bare snapshot is downloaded only by its name",
@@ -100,8 +96,7 @@ public final class Backups {
         return candidates(cluster, name).stream()
                 .filter(backup -> name.equals(LATEST) || backup.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.USAGE,
+                .orElseThrow(() -> FailureKind.USAGE.error(
                         "find the backup",
                         cluster,
                         name.equals(LATEST) ? "the cluster has no backups" : "there is no backup named " + name,

@@ -5,7 +5,6 @@ import dev.kubeone.manifests.files.NamedFile;
 import dev.kubeone.manifests.loading.ManifestSource;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
-import dev.kubeone.model.failure.OperatorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -59,8 +58,7 @@ public final class ManifestFiles {
         try {
             Files.createDirectories(file.getParent());
         } catch (IOException e) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "extract the manifest's files",
                     file.toString(),
                     FileFault.why(e),

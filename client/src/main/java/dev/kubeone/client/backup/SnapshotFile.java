@@ -79,11 +79,7 @@ public final class SnapshotFile {
     }
 
     private static OperatorException damaged(Path path, String why) {
-        return new OperatorException(
-                FailureKind.REFUSED_BY_GUARD,
-                "read the etcd snapshot",
-                path.toString(),
-                why,
-                "use a complete file from etcdctl snapshot save");
+        return FailureKind.REFUSED_BY_GUARD.error(
+                "read the etcd snapshot", path.toString(), why, "use a complete file from etcdctl snapshot save");
     }
 }

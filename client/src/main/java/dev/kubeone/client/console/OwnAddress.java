@@ -48,7 +48,6 @@ public final class OwnAddress {
     }
 
     private static OperatorException unknown(String why, @Nullable Throwable cause) {
-        return new OperatorException(
-                FailureKind.USAGE, "find this machine's address", "", why, "pass it with --node-address", cause);
+        return FailureKind.USAGE.error("find this machine's address", "", why, "pass it with --node-address", cause);
     }
 }

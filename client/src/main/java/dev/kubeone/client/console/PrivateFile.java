@@ -57,7 +57,7 @@ public final class PrivateFile {
                 Files.deleteIfExists(beside);
             }
         } catch (IOException cause) {
-            throw new OperatorException(FailureKind.USAGE, "write " + what, file.toString(), why(cause), next, cause);
+            throw FailureKind.USAGE.error("write " + what, file.toString(), why(cause), next, cause);
         }
     }
 

@@ -42,8 +42,7 @@ public final class UserDirectory {
             // An existing directory may have broader permissions.
             return Files.setPosixFilePermissions(directory, MINE);
         } catch (IOException cause) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "create the directory",
                     directory.toString(),
                     FileFault.why(cause),

@@ -45,8 +45,7 @@ public final class BundledTemporal {
                     blobs.add(download.archive(platform)),
                     List.of());
         } catch (IOException e) {
-            throw new OperatorException(
-                    FailureKind.RUNTIME,
+            throw FailureKind.RUNTIME.error(
                     "download the Temporal server",
                     "",
                     FileFault.why(e),
@@ -87,8 +86,7 @@ public final class BundledTemporal {
         try {
             download.unpack(bundle.bytes(archive.get().blob()));
         } catch (IOException e) {
-            throw new OperatorException(
-                    FailureKind.RUNTIME,
+            throw FailureKind.RUNTIME.error(
                     "install the Temporal server",
                     directories.temporalBinary().toString(),
                     FileFault.why(e),

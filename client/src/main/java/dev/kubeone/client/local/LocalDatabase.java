@@ -45,8 +45,7 @@ final class LocalDatabase {
     }
 
     private static OperatorException unusable(Path file, String why, @Nullable IOException cause) {
-        return new OperatorException(
-                FailureKind.RUNTIME,
+        return FailureKind.RUNTIME.error(
                 "open the local server's database",
                 file.toString(),
                 why,

@@ -6,6 +6,7 @@ import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.threads.Daemons;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.concurrent.Executors;
@@ -62,8 +63,7 @@ final class LocalRestarts {
         var dead = server.running().isEmpty() ? LocalServer.NAME : LocalWorker.NAME;
         var logs = "kubeone-client local logs" + (dead.equals(LocalServer.NAME) ? " server" : "");
         if (++restarts > MOST) {
-            throw new OperatorException(
-                    FailureKind.HOST_UNREACHABLE,
+            throw FailureKind.HOST_UNREACHABLE.error(
                     "follow the run",
                     "",
                     "the local " + dead + " has exited again after " + MOST + " restarts; the run stays open",
@@ -72,8 +72,7 @@ final class LocalRestarts {
         console.err().println("The local " + dead + " is not running. To see its log, run: " + logs);
         try (var current = server.open(Purpose.LOOK)) {
             if (!current.address().equals(connection.address())) {
-                throw new OperatorException(
-                        FailureKind.HOST_UNREACHABLE,
+                throw FailureKind.HOST_UNREACHABLE.error(
                         "follow the run",
                         "",
                         "the local server had to move to " + current.address() + "; the run stays open",
@@ -87,17 +86,13 @@ final class LocalRestarts {
 
     /** After too many restarts, the call is left to its own time limit. */
     <T> T during(Supplier<T> waiting) {
-        var timer = Executors.newSingleThreadScheduledExecutor(work -> {
-            var thread = new Thread(work, "local-restarts");
-            thread.setDaemon(true);
-            return thread;
-        });
+        var timer = Executors.newSingleThreadScheduledExecutor(new Daemons("local-restarts"));
         var unused = timer.scheduleWithFixedDelay(
                 () -> {
                     try {
                         restartIfDead(() -> {});
                     } catch (OperatorException | UncheckedIOException e) {
-                        console.warn(e.getMessage());
+                        console.warn(String.valueOf(e.getMessage()));
                         timer.shutdown();
                     }
                 },

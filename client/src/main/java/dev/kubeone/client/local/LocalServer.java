@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The per-user Temporal server, which is started on demand and reused by later commands. */
-final class LocalServer {
+record LocalServer(ConsoleContext console, LocalDirectories directories) {
     static final String NAME = "server";
     private static final String REAL = "server";
     private static final String TEST = "test-server";
@@ -34,14 +34,6 @@ final class LocalServer {
     private static final int USUAL_UI_PORT = 8233;
     private static final Duration START = Duration.ofSeconds(60);
     private static final Duration STEP = Duration.ofMillis(150);
-
-    private final ConsoleContext console;
-    private final LocalDirectories directories;
-
-    LocalServer(ConsoleContext console, LocalDirectories directories) {
-        this.console = console;
-        this.directories = directories;
-    }
 
     Optional<ProcessRecord> running() {
         return ProcessRecord.read(directories.record(NAME));
@@ -78,8 +70,7 @@ final class LocalServer {
     private void requireInMemoryAllowed(String what, String why, String next) {
         if (HostKind.of(console) == HostKind.REAL
                 && !console.environment(IN_MEMORY).equals("1")) {
-            throw new OperatorException(
-                    FailureKind.RUNTIME,
+            throw FailureKind.RUNTIME.error(
                     what,
                     "",
                     why,
@@ -142,8 +133,7 @@ final class LocalServer {
         requireInMemoryAllowed(
                 "start a local Temporal server", "the Temporal CLI was not found and could not be downloaded", INSTALL);
         var launcher = Launcher.worker(console)
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.RUNTIME,
+                .orElseThrow(() -> FailureKind.RUNTIME.error(
                         "start a local Temporal server",
                         "",
                         "the Temporal CLI was not found and could not be downloaded, and the worker binary was not found",
@@ -178,8 +168,7 @@ final class LocalServer {
     private OperatorException silent(ProcessRecord record, OperatorException cause) {
         var state = record.alive() ? "the server is running but does not respond" : "the server exited";
         var last = LogTail.last(directories.log(NAME), 1);
-        return new OperatorException(
-                FailureKind.HOST_UNREACHABLE,
+        return FailureKind.HOST_UNREACHABLE.error(
                 "reach the local Temporal server",
                 "127.0.0.1:" + record.port(),
                 state + (last.isEmpty() ? "" : "; last log line: " + last.get(0)),

@@ -6,7 +6,6 @@ import dev.kubeone.client.server.HostKind;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.connection.Pollers;
 import java.time.Duration;
 import java.util.Arrays;
@@ -16,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Manages the per-user background workers, one for each host kind. */
-final class LocalWorker {
+record LocalWorker(ConsoleContext console, LocalDirectories directories) {
     static final String NAME = "worker";
     private static final Set<String> NOT_INHERITED = Set.of(
             "TEMPORAL_PROFILE",
@@ -30,14 +29,6 @@ final class LocalWorker {
     private static final String OPEN = "ExecutionStatus = 'Running'";
     private static final Duration START = Duration.ofSeconds(60);
     private static final Duration STEP = Duration.ofMillis(150);
-
-    private final ConsoleContext console;
-    private final LocalDirectories directories;
-
-    LocalWorker(ConsoleContext console, LocalDirectories directories) {
-        this.console = console;
-        this.directories = directories;
-    }
 
     Optional<ProcessRecord> running(HostKind kind) {
         return ProcessRecord.read(directories.record(name(kind)));
@@ -73,8 +64,7 @@ final class LocalWorker {
             console.err().println("Stopping the local worker, which is outdated");
             worker.stop();
         } else if (purpose == Purpose.WORK && installed.get().isLaterReleaseThan(running)) {
-            throw new OperatorException(
-                    FailureKind.HELD_BY_ANOTHER_RUN,
+            throw FailureKind.HELD_BY_ANOTHER_RUN.error(
                     "use the local worker",
                     "",
                     "it is from an earlier release, and is kept while runs may be open",
@@ -134,8 +124,7 @@ final class LocalWorker {
         while (server.complete() && !polled(server)) {
             if (!record.alive() || System.nanoTime() > deadline) {
                 var last = LogTail.last(directories.log(name(kind)), 1);
-                throw new OperatorException(
-                        FailureKind.RUNTIME,
+                throw FailureKind.RUNTIME.error(
                         "start the local worker",
                         "",
                         (record.alive() ? "the worker is not polling its task queue" : "the worker exited")

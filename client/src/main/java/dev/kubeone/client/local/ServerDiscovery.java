@@ -8,13 +8,7 @@ import dev.kubeone.client.server.ServerAccess;
 import dev.kubeone.client.server.ServerFlags;
 
 /** Connects to the configured Temporal server, or uses local mode if none is configured. */
-public final class ServerDiscovery implements ServerAccess {
-    private final ConsoleContext console;
-
-    public ServerDiscovery(ConsoleContext console) {
-        this.console = console;
-    }
-
+public record ServerDiscovery(ConsoleContext console) implements ServerAccess {
     @Override
     public Server open(ServerFlags flags, Purpose purpose) {
         return new NamedServer(console)

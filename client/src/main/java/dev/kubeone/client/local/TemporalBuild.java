@@ -8,18 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Builds the Temporal CLI with Go, for networks that can reach only a Go module proxy. */
-final class TemporalBuild {
+record TemporalBuild(ConsoleContext console, Path program, Path go) {
     private static final String PACKAGE = TemporalVersion.PROGRAM + "/cmd/temporal";
-
-    private final ConsoleContext console;
-    private final Path program;
-    private final Path go;
-
-    TemporalBuild(ConsoleContext console, Path program, Path go) {
-        this.console = console;
-        this.program = program;
-        this.go = go;
-    }
 
     /** Returns the binary, or prints an error and returns empty if the build fails. */
     Optional<Path> build() {

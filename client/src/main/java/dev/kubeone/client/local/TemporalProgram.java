@@ -8,15 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Locates the {@code temporal} binary, downloading or building it on first use. */
-final class TemporalProgram {
-    private final ConsoleContext console;
-    private final LocalDirectories directories;
-
-    TemporalProgram(ConsoleContext console, LocalDirectories directories) {
-        this.console = console;
-        this.directories = directories;
-    }
-
+record TemporalProgram(ConsoleContext console, LocalDirectories directories) {
     /** Returns the binary, or prints the reason and returns empty if it cannot be obtained. */
     Optional<Path> get() {
         return present().or(this::bring).or(this::cached);

@@ -1,8 +1,6 @@
 package dev.kubeone.client.local;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.kubeone.catalog.resources.Resource;
 
 /** Reads the pinned Temporal versions from the {@code go.mod} resource. */
 final class TemporalVersion {
@@ -26,13 +24,6 @@ final class TemporalVersion {
 
     /** Returns the {@code go.mod} used to build the Temporal binaries. */
     static String goMod() {
-        try (var in = TemporalVersion.class.getResourceAsStream("go.mod")) {
-            if (in == null) {
-                throw new IllegalStateException("missing go.mod resource for " + TemporalVersion.class);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException cause) {
-            throw new UncheckedIOException("could not read the Temporal versions", cause);
-        }
+        return new Resource(TemporalVersion.class, "go.mod").text();
     }
 }

@@ -19,20 +19,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Sends requests about backups to a worker. */
-public final class BackupRequests {
-
+public record BackupRequests(Server server) {
     /** How long a member may take to write a snapshot, after other members have failed. */
     private static final Duration SNAPSHOT = Duration.ofMinutes(15);
-
-    private final Server server;
 
     /** Consumes a download. */
     public interface Download {
         void from(InputStream received) throws IOException;
-    }
-
-    public BackupRequests(Server server) {
-        this.server = server;
     }
 
     /** Call this before a long request, because it fails quickly if there is no worker. */

@@ -29,21 +29,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the clusters of a fleet with ordinary requests, and changes nothing. */
-public final class FleetOverview {
+/**
+ * Checks the clusters of a fleet with ordinary requests, and changes nothing.
+ *
+ * @param options those of the plan that finds the drift
+ */
+public record FleetOverview(Server server, RunOptions options, String who) {
     private static final int AT_ONCE = 10;
     private static final long PLAN_MINUTES = 10;
-
-    private final Server server;
-    private final RunOptions options;
-    private final String who;
-
-    /** @param options those of the plan that finds the drift */
-    public FleetOverview(Server server, RunOptions options, String who) {
-        this.server = server;
-        this.options = options;
-        this.who = who;
-    }
 
     /** @param sealed may have to ask the cluster's site for its key */
     public record Member(KubeOneCluster manifest, Supplier<FleetRequest.Cluster> sealed) {}

@@ -10,15 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Reads and records the keys of unknown hosts through a worker. */
-public final class HostKeyRequests {
-
+public record HostKeyRequests(Server server) {
     private static final Duration STEP = Duration.ofSeconds(2);
-
-    private final Server server;
-
-    public HostKeyRequests(Server server) {
-        this.server = server;
-    }
 
     /**
      * Returns the keys that are unknown after the confirmed ones are recorded.

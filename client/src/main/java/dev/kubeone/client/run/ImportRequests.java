@@ -41,8 +41,7 @@ public record ImportRequests(ConsoleContext console, Server server) {
                                 .sealed(),
                         sent.name()));
         if (imported.managed() && manifest.isFresh()) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "import the cluster",
                     "",
                     "it was installed from a manifest, and a new one would lack its pod network, addons and machines",
@@ -82,7 +81,7 @@ public record ImportRequests(ConsoleContext console, Server server) {
     }
 
     private static OperatorException refused(String path, String why, @Nullable Throwable cause) {
-        return new OperatorException(
-                FailureKind.USAGE, "save an imported file", path, why, "choose another directory with --files", cause);
+        return FailureKind.USAGE.error(
+                "save an imported file", path, why, "choose another directory with --files", cause);
     }
 }

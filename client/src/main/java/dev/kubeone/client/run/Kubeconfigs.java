@@ -2,7 +2,6 @@ package dev.kubeone.client.run;
 
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.KubeconfigAnswer;
 import dev.kubeone.model.messages.KubeconfigRequest;
@@ -13,15 +12,8 @@ import dev.kubeone.sealing.RecipientKey;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 
 /** Fetches admin kubeconfigs, encrypted with a key that exists only in this process. */
-public final class Kubeconfigs {
-
+public record Kubeconfigs(Server server) {
     private static final String FIND = "find the cluster";
-
-    private final Server server;
-
-    public Kubeconfigs(Server server) {
-        this.server = server;
-    }
 
     /** Returns the last manifest that ran under this name, {@linkplain #reaching reaching} the cluster. */
     public KubeOneCluster manifestOf(String cluster) {
@@ -53,8 +45,7 @@ public final class Kubeconfigs {
     private static RunRequest last(String cluster, LookupAnswer found) {
         var last = found.last();
         if (last == null || found.known().reset()) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     FIND,
                     cluster,
                     found.known().reset() ? "the cluster was reset" : "no manifest of that name has run on this worker",

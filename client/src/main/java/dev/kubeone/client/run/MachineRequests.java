@@ -11,18 +11,12 @@ import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import java.util.Locale;
 import java.util.function.BiFunction;
 
-/** Lists the machines of a cluster and modifies MachineDeployments through a worker. */
-public final class MachineRequests {
-
-    private final Server server;
-    private final BiFunction<KubeOneCluster, Server, KubeOneCluster> login;
-
-    /** @param login adds what the stored manifest lacks to log in, such as a typed sudo password */
-    public MachineRequests(Server server, BiFunction<KubeOneCluster, Server, KubeOneCluster> login) {
-        this.login = login;
-        this.server = server;
-    }
-
+/**
+ * Lists the machines of a cluster and modifies MachineDeployments through a worker.
+ *
+ * @param login adds what the stored manifest lacks to log in, such as a typed sudo password
+ */
+public record MachineRequests(Server server, BiFunction<KubeOneCluster, Server, KubeOneCluster> login) {
     /** @param name the MachineDeployment to modify, or "" */
     public MachinesAnswer ask(String cluster, Change change, String name, int replicas) {
         var manifest = login.apply(new Kubeconfigs(server).manifestOf(cluster), server);

@@ -13,14 +13,7 @@ import java.nio.file.Path;
  * Fetches a cluster's CAs and keys as a tar.gz archive with the layout of KubeOne's backup. The archive is encrypted in
  * transit with a key that exists only in this process. Requires the admin role.
  */
-public final class PkiArchive {
-
-    private final Server server;
-
-    public PkiArchive(Server server) {
-        this.server = server;
-    }
-
+public record PkiArchive(Server server) {
     /**
      * Writes the archive atomically with mode 0600. An existing file is replaced only by a complete archive.
      *

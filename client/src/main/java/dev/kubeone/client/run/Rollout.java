@@ -46,12 +46,8 @@ public final class Rollout {
         var what = "start a rollout of " + request.name();
         var queue = server.at(request.site()).taskQueue();
         if (!server.complete()) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
-                    what,
-                    "",
-                    "the in-process test server does not list workers",
-                    "use a real Temporal server");
+            throw FailureKind.USAGE.error(
+                    what, "", "the in-process test server does not list workers", "use a real Temporal server");
         }
         RolloutSize.requireFits(request, what);
         var plain = WorkflowOptions.newBuilder()
@@ -73,8 +69,7 @@ public final class Rollout {
                                     .newUntypedWorkflowStub(type.type(), options)
                                     .start(request)));
         } catch (WorkflowExecutionAlreadyStarted open) {
-            throw new OperatorException(
-                    FailureKind.HELD_BY_ANOTHER_RUN,
+            throw FailureKind.HELD_BY_ANOTHER_RUN.error(
                     what,
                     "",
                     "the fleet has an open rollout",
@@ -93,8 +88,7 @@ public final class Rollout {
             server.requireSameHosts("rollout", fleet, latest.getTaskQueue());
             return new Rollout(server, fleet, latest.getExecution());
         } catch (WorkflowNotFoundException none) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "find the rollout",
                     fleet,
                     "the fleet has no rollout on the Temporal server",
@@ -135,8 +129,7 @@ public final class Rollout {
                 return cancelled;
             }
             throw failed.getCause() instanceof TerminatedFailure
-                    ? new OperatorException(
-                            FailureKind.CANCELLED,
+                    ? FailureKind.CANCELLED.error(
                             "roll out " + fleet,
                             "",
                             "the rollout was terminated",
@@ -150,19 +143,11 @@ public final class Rollout {
 
     /** Without a worker, an update would stay queued and take effect long after the command has exited. */
     public RolloutStatus open(String verb) {
-        var status = status().orElseThrow(() -> new OperatorException(
-                FailureKind.HOST_UNREACHABLE,
-                verb,
-                fleet,
-                "no worker is responding; the request was not sent",
-                "start a worker, then try again"));
+        var status = status().orElseThrow(() -> FailureKind.HOST_UNREACHABLE.error(
+                verb, fleet, "no worker is responding; the request was not sent", "start a worker, then try again"));
         if (status.state().over()) {
-            throw new OperatorException(
-                    status.state() == RunState.CANCELLED ? FailureKind.CANCELLED : FailureKind.REFUSED_BY_GUARD,
-                    verb,
-                    fleet,
-                    "the rollout has already finished (" + status.state() + ")",
-                    "");
+            throw (status.state() == RunState.CANCELLED ? FailureKind.CANCELLED : FailureKind.REFUSED_BY_GUARD)
+                    .error(verb, fleet, "the rollout has already finished (" + status.state() + ")", "");
         }
         return status;
     }

@@ -89,11 +89,7 @@ public final class RolloutSize {
     }
 
     private static OperatorException tooLarge(String what, String why, long bytes, long most, String next) {
-        return new OperatorException(
-                FailureKind.MANIFEST,
-                what,
-                "",
-                why + " " + (bytes + MB - 1) / MB + " MB, but the limit is " + most / MB + " MB",
-                next);
+        return FailureKind.MANIFEST.error(
+                what, "", why + " " + (bytes + MB - 1) / MB + " MB, but the limit is " + most / MB + " MB", next);
     }
 }

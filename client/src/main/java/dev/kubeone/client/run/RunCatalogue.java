@@ -2,7 +2,6 @@ package dev.kubeone.client.run;
 
 import dev.kubeone.client.server.Server;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.contract.Names;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -10,18 +9,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Lists the runs for this client's kind of hosts from the server's visibility store. */
-public final class RunCatalogue {
+public record RunCatalogue(Server server) {
     private static final Comparator<RunDescription> NEWEST_FIRST =
             Comparator.comparingLong(RunDescription::startedAtMs).reversed().thenComparing(RunDescription::runId);
 
     /** Lists a run that continued as new only once. */
     private static final String LAST_PARTS = "ExecutionStatus != 'ContinuedAsNew'";
-
-    private final Server server;
-
-    public RunCatalogue(Server server) {
-        this.server = server;
-    }
 
     /** Returns the latest run of each cluster, sorted by cluster name. */
     public List<RunDescription> clusters() {
@@ -40,8 +33,7 @@ public final class RunCatalogue {
 
     private Stream<RunDescription> query(String query) {
         if (!server.complete()) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "list runs",
                     server.address(),
                     "the in-process test server cannot list runs",

@@ -31,22 +31,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Starts and looks up runs. */
-public final class Runs {
+/**
+ * Starts and looks up runs.
+ *
+ * @param command is recorded with the runs that it starts
+ */
+public record Runs(Server server, StartCommand command) {
     /** Enough runs to compute medians, but few enough to read interactively. */
     private static final int MOST_EARLIER = 8;
 
-    private final Server server;
-    private final StartCommand command;
-
     public Runs(Server server) {
         this(server, StartCommand.UNKNOWN);
-    }
-
-    /** @param command is recorded with the runs that it starts */
-    public Runs(Server server, StartCommand command) {
-        this.server = server;
-        this.command = command;
     }
 
     /**
@@ -70,12 +65,8 @@ public final class Runs {
     /** The worker would only make the run wait. */
     private void requireNoDefragmentation(RunKind kind, String cluster) {
         if (RunExclusion.defragments(server.client(), cluster)) {
-            throw new OperatorException(
-                    FailureKind.HELD_BY_ANOTHER_RUN,
-                    kind.verb(),
-                    cluster,
-                    "etcd is being defragmented",
-                    "retry when that has finished");
+            throw FailureKind.HELD_BY_ANOTHER_RUN.error(
+                    kind.verb(), cluster, "etcd is being defragmented", "retry when that has finished");
         }
     }
 
@@ -160,8 +151,7 @@ public final class Runs {
                 .map(run -> run.getExecution().getRunId())
                 .filter(id -> id.endsWith("-" + runId))
                 .findFirst()
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.USAGE,
+                .orElseThrow(() -> FailureKind.USAGE.error(
                         "find the run",
                         cluster,
                         "it has no run with the ID \"" + runId + "\"",

@@ -91,6 +91,6 @@ record ScheduleCalls(Server server, ScheduleStore store, String noun, String eve
     }
 
     OperatorException refused(String cluster, String why, String next, @Nullable Exception cause) {
-        return new OperatorException(FailureKind.USAGE, "manage the " + noun, cluster, why, next, cause);
+        return FailureKind.USAGE.error("manage the " + noun, cluster, why, next, cause);
     }
 }

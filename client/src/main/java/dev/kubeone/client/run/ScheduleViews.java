@@ -17,13 +17,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Builds the {@link ScheduleView} of a stored schedule. */
-final class ScheduleViews {
-    private final Server server;
-
-    ScheduleViews(Server server) {
-        this.server = server;
-    }
-
+record ScheduleViews(Server server) {
     ScheduleView of(StoredSchedule schedule) {
         var info = schedule.info();
         var state = schedule.schedule().getState();

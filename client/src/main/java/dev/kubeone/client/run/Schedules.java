@@ -89,8 +89,7 @@ public final class Schedules {
                 cluster,
                 () -> views.of(store.change(calls.read(cluster), current -> {
                     if (!current.input().equals(shown.input())) {
-                        throw new OperatorException(
-                                FailureKind.USAGE,
+                        throw FailureKind.USAGE.error(
                                 "sign the schedule",
                                 cluster,
                                 "it has changed since it was shown",

@@ -23,8 +23,7 @@ final class TemporalFailures {
                 return new OperatorException(failure(what, where, reported), failed);
             }
             if (cause instanceof TimeoutFailure) {
-                return new OperatorException(
-                        FailureKind.HOST_UNREACHABLE,
+                return FailureKind.HOST_UNREACHABLE.error(
                         what,
                         where,
                         "timed out waiting for a worker to finish",
@@ -32,7 +31,7 @@ final class TemporalFailures {
                         failed);
             }
         }
-        return new OperatorException(FailureKind.RUNTIME, what, where, String.valueOf(failed.getMessage()), "", failed);
+        return FailureKind.RUNTIME.error(what, where, String.valueOf(failed.getMessage()), "", failed);
     }
 
     /** Returns the failure kind with the given name, if there is one. */

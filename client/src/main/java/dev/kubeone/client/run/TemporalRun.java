@@ -170,8 +170,7 @@ public final class TemporalRun implements RunSource {
             // The run closed without a result, which also releases the lock.
             return;
         } catch (TimeoutException cause) {
-            throw new OperatorException(
-                    FailureKind.HELD_BY_ANOTHER_RUN,
+            throw FailureKind.HELD_BY_ANOTHER_RUN.error(
                     "wait for the run to finish",
                     "",
                     "timed out after " + CLOSING_SECONDS + " s",
@@ -290,8 +289,7 @@ public final class TemporalRun implements RunSource {
         if (cause.getCause() instanceof StatusRuntimeException reported && ServerFailures.noSuchNamespace(reported)) {
             return ServerFailures.of("", reported);
         }
-        return new OperatorException(
-                FailureKind.USAGE,
+        return FailureKind.USAGE.error(
                 "find the run",
                 cause.getExecution().getWorkflowId(),
                 "the run does not exist on the Temporal server",

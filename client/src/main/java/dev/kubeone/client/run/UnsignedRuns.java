@@ -8,13 +8,7 @@ import dev.kubeone.workflows.trust.RunStart;
 import java.util.List;
 
 /** Open runs that were started without a signature. Workers that check signatures refuse their steps. */
-public final class UnsignedRuns {
-    private final Server server;
-
-    public UnsignedRuns(Server server) {
-        this.server = server;
-    }
-
+public record UnsignedRuns(Server server) {
     /**
      * Returns the unsigned runs, sorted by cluster.
      *

@@ -83,6 +83,6 @@ final class Updates {
 
     static OperatorException failure(
             FailureKind kind, String verb, String why, String next, @Nullable Throwable cause) {
-        return new OperatorException(kind, verb, "", why, next, cause);
+        return kind.error(verb, "", why, next, cause);
     }
 }

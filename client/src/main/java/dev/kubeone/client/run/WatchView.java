@@ -15,11 +15,6 @@ public interface WatchView {
     /** Ends the display, so that other output can be printed below it. */
     void end();
 
-    /** Returns a view that shows nothing, for JSON and YAML output. */
-    static WatchView none() {
-        return of(status -> {});
-    }
-
     /** Returns a view that only passes on each status. */
     static WatchView of(Consumer<RunStatus> progress) {
         return new WatchView() {

@@ -7,7 +7,6 @@ import dev.kubeone.client.server.Server;
 import dev.kubeone.manifests.loading.ManifestFile;
 import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.WorkerFacts;
 import dev.kubeone.sealing.ClusterSecrets;
@@ -54,8 +53,7 @@ public final class WorkerKeys {
         try {
             return ClusterSecrets.seal(publicKeyset, cluster, secret);
         } catch (SealingException cause) {
-            throw new OperatorException(
-                    FailureKind.CREDENTIALS,
+            throw FailureKind.CREDENTIALS.error(
                     "seal the manifest's secrets for the worker",
                     "",
                     cause.getMessage(),
@@ -69,8 +67,7 @@ public final class WorkerKeys {
         try {
             return Files.readString(file);
         } catch (IOException cause) {
-            throw new OperatorException(
-                    FailureKind.CREDENTIALS,
+            throw FailureKind.CREDENTIALS.error(
                     "read the worker's public key",
                     file.toString(),
                     "the file is not readable (" + cause.getClass().getSimpleName() + ")",

@@ -36,8 +36,7 @@ public record WorkerRequest(Server server, WorkflowStub stub, String what, Strin
                 : server;
         var site = Names.siteOf(workers.taskQueue());
         if (workers.siteIsOffline()) {
-            throw new OperatorException(
-                    FailureKind.HOST_UNREACHABLE,
+            throw FailureKind.HOST_UNREACHABLE.error(
                     what,
                     cluster,
                     Survey.offline(site),
@@ -53,13 +52,8 @@ public record WorkerRequest(Server server, WorkflowStub stub, String what, Strin
         try {
             stub.start(type.input() == Void.class ? new Object[0] : new Object[] {input});
         } catch (WorkflowExecutionAlreadyStarted cause) {
-            throw new OperatorException(
-                    FailureKind.HELD_BY_ANOTHER_RUN,
-                    what,
-                    cluster,
-                    "an earlier request is still in progress",
-                    "retry when it has finished",
-                    cause);
+            throw FailureKind.HELD_BY_ANOTHER_RUN.error(
+                    what, cluster, "an earlier request is still in progress", "retry when it has finished", cause);
         }
         return new WorkerRequest(server, stub, what, cluster, limit);
     }
@@ -87,8 +81,7 @@ public record WorkerRequest(Server server, WorkflowStub stub, String what, Strin
     }
 
     OperatorException unanswered() {
-        return new OperatorException(
-                FailureKind.HOST_UNREACHABLE,
+        return FailureKind.HOST_UNREACHABLE.error(
                 what,
                 cluster,
                 "no worker responded within " + limit.toSeconds() + " s",

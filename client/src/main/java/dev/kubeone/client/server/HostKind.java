@@ -22,8 +22,7 @@ public enum HostKind {
             case "", "real" -> REAL;
             case "simulated" -> SIMULATED;
             default ->
-                throw new OperatorException(
-                        FailureKind.USAGE,
+                throw FailureKind.USAGE.error(
                         "find the worker",
                         "KUBEONE_HOSTS",
                         "invalid value \"" + console.environment("KUBEONE_HOSTS") + "\"",

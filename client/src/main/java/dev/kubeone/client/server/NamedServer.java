@@ -10,13 +10,7 @@ import dev.kubeone.workflows.connection.TemporalConnection;
 import java.util.Optional;
 
 /** Connects to the server set by flags, environment or a {@code temporal.toml} profile. Flags take precedence. */
-public final class NamedServer {
-    private final ConsoleContext console;
-
-    public NamedServer(ConsoleContext console) {
-        this.console = console;
-    }
-
+public record NamedServer(ConsoleContext console) {
     /** Connects to the configured server, or returns empty if none is configured. */
     public Optional<Server> open(ServerFlags flags) {
         var profile = profile(flags);
@@ -58,12 +52,8 @@ public final class NamedServer {
     }
 
     private static OperatorException noAddress(String where, String why, String remedy) {
-        return new OperatorException(
-                FailureKind.USAGE,
-                "find the Temporal server",
-                where,
-                why,
-                remedy + "set TEMPORAL_ADDRESS or pass --address");
+        return FailureKind.USAGE.error(
+                "find the Temporal server", where, why, remedy + "set TEMPORAL_ADDRESS or pass --address");
     }
 
     private String webUi(String address) {

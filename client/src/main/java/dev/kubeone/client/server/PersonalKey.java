@@ -35,8 +35,7 @@ public final class PersonalKey implements Signer {
                             ? SigningKey.in(UserDirectory.made(state).resolve("signing-key"))
                             : SigningKey.read(console.directory().resolve(named)));
         } catch (SealingException unusable) {
-            throw new OperatorException(
-                    FailureKind.CREDENTIALS,
+            throw FailureKind.CREDENTIALS.error(
                     "sign the request",
                     "",
                     unusable.getMessage(),

@@ -114,8 +114,7 @@ public final class Server implements AutoCloseable {
      */
     public Server at(String site) {
         if (local() && !site.isEmpty()) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "find the workers of site " + site,
                     "",
                     "local mode has no sites",
@@ -139,8 +138,7 @@ public final class Server implements AutoCloseable {
     public void requireSameHosts(String noun, String name, String queue) {
         if (!sameHosts(queue)) {
             var kind = HostKind.ofQueue(queue).word();
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "use the " + noun,
                     name,
                     "it is for " + kind + " hosts (task queue " + queue + "), and this client uses "

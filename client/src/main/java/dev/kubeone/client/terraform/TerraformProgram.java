@@ -18,17 +18,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the outputs of a directory by running Terraform, or OpenTofu if Terraform is not installed. */
-final class TerraformProgram {
+record TerraformProgram(ConsoleContext console) {
     private static final List<String> NAMES = List.of("terraform", "tofu");
     private static final int LARGEST = 8_000_000;
     private static final int LONGEST_COMPLAINT = 600;
     private static final int PATIENCE_SECONDS = 60;
-
-    private final ConsoleContext console;
-
-    TerraformProgram(ConsoleContext console) {
-        this.console = console;
-    }
 
     byte[] outputs(Path directory) {
         var program = NAMES.stream()

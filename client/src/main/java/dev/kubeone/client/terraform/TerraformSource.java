@@ -89,6 +89,6 @@ public final class TerraformSource {
     }
 
     static OperatorException failure(String where, String why, String next, @Nullable Throwable cause) {
-        return new OperatorException(FailureKind.MANIFEST, "read Terraform's outputs", where, why, next, cause);
+        return FailureKind.MANIFEST.error("read Terraform's outputs", where, why, next, cause);
     }
 }

@@ -30,11 +30,8 @@ final class AgentSocket {
     /** Allows time for user confirmation, but prevents a hung agent from blocking the connection indefinitely. */
     static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
 
-    private static final ScheduledExecutorService CLOCK = Executors.newSingleThreadScheduledExecutor(task -> {
-        var thread = new Thread(task, "ssh-agents");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ScheduledExecutorService CLOCK =
+            Executors.newSingleThreadScheduledExecutor(SshHosts.daemons("ssh-agents"));
 
     private static final String LOCAL =
             " A local worker uses the agent of the shell that started it. To use this shell's agent, run `kubeone-client local stop` first.";

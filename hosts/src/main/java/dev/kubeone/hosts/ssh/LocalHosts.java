@@ -17,11 +17,7 @@ public final class LocalHosts implements Hosts {
     private final Hosts remote;
     private final boolean offered;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
-        var thread = new Thread(work, "local-host");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(SshHosts.daemons("local-host"));
 
     /** @param offered whether commands may run on this machine; otherwise every use of a local address fails */
     public LocalHosts(Hosts remote, boolean offered) {

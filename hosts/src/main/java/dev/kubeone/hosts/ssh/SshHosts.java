@@ -7,6 +7,7 @@ import dev.kubeone.hosts.Hosts;
 import dev.kubeone.hosts.KeyAccess;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -14,7 +15,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** The SSH implementation of {@link Hosts}, with one shared connection per address. */
@@ -23,7 +23,7 @@ public final class SshHosts implements Hosts {
     private static final Duration LOOKS = Duration.ofMinutes(1);
 
     private final Map<HostAddress, SshConnection> connections = new ConcurrentHashMap<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool(daemons("ssh-hosts-"));
+    private final ExecutorService threads = Executors.newCachedThreadPool(daemons("ssh-hosts"));
     private final CountDownLatch closed = new CountDownLatch(1);
     private final SudoTrials trials;
     private final KeyAccess access;
@@ -48,7 +48,7 @@ public final class SshHosts implements Hosts {
         access = options.keys();
         keys = new HostKeys(options);
         dialer = new SshDialer(options, keys, address -> connection(address).carryingOthers());
-        clock = Executors.newSingleThreadScheduledExecutor(daemons("ssh-idle-"));
+        clock = Executors.newSingleThreadScheduledExecutor(daemons("ssh-idle"));
         var unused = clock.scheduleWithFixedDelay(
                 () -> connections.values().forEach(one -> one.closeIfIdle(idle)),
                 every.toMillis(),
@@ -88,12 +88,25 @@ public final class SshHosts implements Hosts {
         connections.values().forEach(SshConnection::close);
     }
 
-    private static ThreadFactory daemons(String name) {
-        var number = new AtomicInteger();
+    static ThreadFactory daemons(String name) {
         return work -> {
-            var thread = new Thread(work, name + number.incrementAndGet());
+            var thread = new Thread(work, name);
             thread.setDaemon(true);
             return thread;
         };
+    }
+
+    /** Implements {@link FirstContact} with an SSH handshake and the known_hosts file. */
+    record SshFirstContact(SshDialer dialer, HostKeys keys) implements FirstContact {
+
+        @Override
+        public Optional<String> newKey(HostAddress host) {
+            return keys.needsConfirmation(host) ? Optional.of(dialer.scan(host).fingerprint()) : Optional.empty();
+        }
+
+        @Override
+        public void trust(HostAddress host, String fingerprint) {
+            keys.trust(host, dialer.scan(host), fingerprint);
+        }
     }
 }

@@ -173,6 +173,6 @@ public final class BundleFile {
     }
 
     private static OperatorException failure(Path path, String why, String next, @Nullable Exception cause) {
-        return new OperatorException(FailureKind.MANIFEST, "read the bundle", "", path + " " + why, next, cause);
+        return FailureKind.MANIFEST.error("read the bundle", "", path + " " + why, next, cause);
     }
 }

@@ -1,10 +1,7 @@
 package dev.kubeone.manifests.comparing;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.kubeone.catalog.resources.Resource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,12 +42,8 @@ final class ChangeImpacts {
         static final ChangeImpacts MEANINGS = read();
 
         private static ChangeImpacts read() {
-            try (InputStream stream = ChangeImpacts.class.getResourceAsStream("meanings.yaml")) {
-                return new ChangeImpacts(
-                        new YAMLMapper().readValue(stream, new TypeReference<List<ChangeImpact>>() {}));
-            } catch (IOException e) {
-                throw new UncheckedIOException("could not read meanings.yaml", e);
-            }
+            return new ChangeImpacts(new Resource(ChangeImpacts.class, "meanings.yaml")
+                    .read(text -> List.of(new YAMLMapper().readValue(text, ChangeImpact[].class))));
         }
     }
 }

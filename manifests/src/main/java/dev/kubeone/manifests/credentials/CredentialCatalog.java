@@ -1,11 +1,8 @@
 package dev.kubeone.manifests.credentials;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.kubeone.catalog.resources.Resource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -53,15 +50,7 @@ public final class CredentialCatalog {
     }
 
     private static CredentialCatalog read() {
-        try (InputStream file = CredentialCatalog.class.getResourceAsStream("providers.yaml")) {
-            if (file == null) {
-                throw new IllegalStateException("providers.yaml is missing from this build");
-            }
-            Map<String, ProviderNeeds> providers =
-                    new ObjectMapper(new YAMLFactory()).readValue(file, new TypeReference<>() {});
-            return new CredentialCatalog(providers);
-        } catch (IOException e) {
-            throw new UncheckedIOException("providers.yaml cannot be read", e);
-        }
+        return new CredentialCatalog(new Resource(CredentialCatalog.class, "providers.yaml")
+                .read(text -> new YAMLMapper().readValue(text, new TypeReference<Map<String, ProviderNeeds>>() {})));
     }
 }

@@ -10,19 +10,11 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.List;
 
 /** Validates every file that a manifest references and reports problems at the referencing field. */
-public final class FilesCheck {
+public record FilesCheck(RelativeFiles files, Diagnostics diagnostics) {
     /** The maximum size in bytes of a packaged chart that is sent to the worker. */
     public static final int LARGEST_CHART = InputLimit.CHART_ARCHIVE.most();
 
     private static final int LARGEST_CHART_FILE = 256_000;
-
-    private final RelativeFiles files;
-    private final Diagnostics diagnostics;
-
-    public FilesCheck(RelativeFiles files, Diagnostics diagnostics) {
-        this.files = files;
-        this.diagnostics = diagnostics;
-    }
 
     public void check(KubeOneCluster cluster) {
         NamedFile.of(cluster).stream()

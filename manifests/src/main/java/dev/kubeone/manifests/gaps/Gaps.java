@@ -3,6 +3,7 @@ package dev.kubeone.manifests.gaps;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.catalog.resources.Resource;
 import dev.kubeone.manifests.fields.ClusterDefaults;
 import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.model.fields.Defaults;
@@ -10,8 +11,6 @@ import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -95,12 +94,9 @@ public final class Gaps {
         static final List<Gap> GAPS = read();
 
         private static List<Gap> read() {
-            try (var file = Gaps.class.getResourceAsStream("gaps.yaml")) {
-                return List.of(
-                        new YAMLMapper().readerFor(Gap[].class).at("/gaps").<Gap[]>readValue(file));
-            } catch (IOException e) {
-                throw new UncheckedIOException("could not read gaps.yaml", e);
-            }
+            return List.of(new Resource(Gaps.class, "gaps.yaml")
+                    .read(text ->
+                            new YAMLMapper().readerFor(Gap[].class).at("/gaps").<Gap[]>readValue(text)));
         }
     }
 

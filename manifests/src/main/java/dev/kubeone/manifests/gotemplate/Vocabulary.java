@@ -1,12 +1,10 @@
 package dev.kubeone.manifests.gotemplate;
 
+import dev.kubeone.catalog.resources.Resource;
 import dev.kubeone.catalog.templates.GoLiterals;
 import dev.kubeone.manifests.gotemplate.Syntax.Command;
 import dev.kubeone.manifests.gotemplate.Token.Kind;
 import dev.kubeone.manifests.schema.Suggestions;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,12 +75,7 @@ public record Vocabulary(
     }
 
     private static Set<String> engineFunctions() {
-        try (var names = Vocabulary.class.getResourceAsStream("functions.txt")) {
-            return Set.of(new String(names.readAllBytes(), StandardCharsets.UTF_8)
-                    .strip()
-                    .split("\\s+"));
-        } catch (IOException e) {
-            throw new UncheckedIOException("functions.txt cannot be read", e);
-        }
+        return Set.of(
+                new Resource(Vocabulary.class, "functions.txt").text().strip().split("\\s+"));
     }
 }

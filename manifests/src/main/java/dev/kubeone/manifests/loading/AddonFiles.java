@@ -122,6 +122,6 @@ final class AddonFiles {
     }
 
     static OperatorException failure(Path where, String why, String next, @Nullable Throwable cause) {
-        return new OperatorException(FailureKind.MANIFEST, "pack the addons", where.toString(), why, next, cause);
+        return FailureKind.MANIFEST.error("pack the addons", where.toString(), why, next, cause);
     }
 }

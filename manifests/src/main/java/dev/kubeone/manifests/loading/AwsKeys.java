@@ -97,8 +97,7 @@ final class AwsKeys {
     }
 
     private static OperatorException failure(Path file, String why, @Nullable Throwable cause) {
-        return new OperatorException(
-                FailureKind.CREDENTIALS,
+        return FailureKind.CREDENTIALS.error(
                 "find credentials for aws",
                 file.toString(),
                 why,

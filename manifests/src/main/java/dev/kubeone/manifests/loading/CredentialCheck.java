@@ -147,6 +147,6 @@ public final class CredentialCheck {
 
     private static OperatorException failure(
             String action, String where, String why, String next, @Nullable Throwable cause) {
-        return new OperatorException(FailureKind.CREDENTIALS, action, where, why, next, cause);
+        return FailureKind.CREDENTIALS.error(action, where, why, next, cause);
     }
 }

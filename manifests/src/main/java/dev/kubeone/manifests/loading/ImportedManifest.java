@@ -16,7 +16,6 @@ import dev.kubeone.manifests.yaml.YamlValue;
 import dev.kubeone.manifests.yaml.YamlWriting;
 import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.imports.Imported;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.ArrayList;
@@ -75,8 +74,7 @@ public final class ImportedManifest {
     private ImportedManifest(String text, boolean fresh, String file) {
         this.fresh = fresh;
         this.draft = YamlDraft.of(TracedText.of(text), new Diagnostics())
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.MANIFEST,
+                .orElseThrow(() -> FailureKind.MANIFEST.error(
                         "read the manifest",
                         file,
                         "it is not a valid YAML mapping",
@@ -99,8 +97,7 @@ public final class ImportedManifest {
                 .get(YamlPlace.of("apiVersion"))
                 .filter(YamlScalar.text(KubeOneCluster.API_VERSION)::same)
                 .isEmpty()) {
-            throw new OperatorException(
-                    FailureKind.MANIFEST,
+            throw FailureKind.MANIFEST.error(
                     "read the manifest",
                     source.file(),
                     "its apiVersion is not " + KubeOneCluster.API_VERSION,
@@ -122,8 +119,7 @@ public final class ImportedManifest {
                                 hosts instanceof YamlList list && !list.items().isEmpty())
                         .isPresent();
         if (hasHosts ? !access.isEmpty() : !access.containsKey("publicAddress")) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "import the cluster",
                     "",
                     hasHosts

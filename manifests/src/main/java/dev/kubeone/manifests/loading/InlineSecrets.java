@@ -4,20 +4,15 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Secrets written directly in a manifest. They are kept in memory until sealed and are never printed. */
-final class InlineSecrets {
+/**
+ * Secrets written directly in a manifest. They are kept in memory until sealed and are never printed.
+ *
+ * @param manifest builds the manifest by applying a sealing function to each secret
+ */
+record InlineSecrets(int count, Function<UnaryOperator<String>, KubeOneCluster> manifest) {
     static final InlineSecrets NONE = new InlineSecrets(0, sealer -> {
         throw new IllegalStateException("there is no secret to seal");
     });
-
-    private final int count;
-    private final Function<UnaryOperator<String>, KubeOneCluster> manifest;
-
-    /** @param manifest builds the manifest by applying a sealing function to each secret */
-    InlineSecrets(int count, Function<UnaryOperator<String>, KubeOneCluster> manifest) {
-        this.count = count;
-        this.manifest = manifest;
-    }
 
     boolean none() {
         return count == 0;

@@ -102,8 +102,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
             throw new ManifestRefusedException(file, reading.problems(), reading.warnings());
         }
         if (reading.manifest().controlPlane().hosts().isEmpty()) {
-            throw new OperatorException(
-                    FailureKind.MANIFEST,
+            throw FailureKind.MANIFEST.error(
                     "read the manifest",
                     file,
                     "this version cannot provision machines for controlPlane.nodeSets",
@@ -142,8 +141,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
                 .max(Comparator.comparingInt(
                         field -> bundle.named().text(field).map(String::length).orElse(0)))
                 .orElse("");
-        throw new OperatorException(
-                FailureKind.MANIFEST,
+        throw FailureKind.MANIFEST.error(
                 "pack the referenced files",
                 file,
                 "addons and referenced files total " + bundle.size() + " bytes when packed, which exceeds the limit of "
@@ -155,8 +153,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
         var path = directory.resolve(file);
         try {
             return BoundedFile.read(path, LARGEST)
-                    .orElseThrow(() -> new OperatorException(
-                            FailureKind.MANIFEST,
+                    .orElseThrow(() -> FailureKind.MANIFEST.error(
                             "read the manifest",
                             file,
                             "the file is larger than " + LARGEST / 1_000_000 + " MB",
@@ -169,7 +166,6 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
     }
 
     private static OperatorException unreadable(String file, String why, Throwable cause) {
-        return new OperatorException(
-                FailureKind.MANIFEST, "read the manifest", file, why, "specify the manifest with -m FILE", cause);
+        return FailureKind.MANIFEST.error("read the manifest", file, why, "specify the manifest with -m FILE", cause);
     }
 }

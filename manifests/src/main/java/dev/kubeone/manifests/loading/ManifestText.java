@@ -23,12 +23,8 @@ public final class ManifestText {
         try {
             return FileText.of(ManifestSource.content(file, directory));
         } catch (FileRefusedException invalid) {
-            throw new OperatorException(
-                    FailureKind.MANIFEST,
-                    "read the manifest",
-                    file,
-                    "the file " + invalid.getMessage(),
-                    "save it as UTF-8");
+            throw FailureKind.MANIFEST.error(
+                    "read the manifest", file, "the file " + invalid.getMessage(), "save it as UTF-8");
         }
     }
 
@@ -46,8 +42,7 @@ public final class ManifestText {
             }
         } catch (IOException cause) {
             var why = cause.getClass().getSimpleName() + ": " + cause.getMessage();
-            throw new OperatorException(
-                    FailureKind.MANIFEST,
+            throw FailureKind.MANIFEST.error(
                     "write the manifest",
                     file,
                     why,

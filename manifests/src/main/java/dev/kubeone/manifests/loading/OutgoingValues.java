@@ -1,7 +1,6 @@
 package dev.kubeone.manifests.loading;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.secret.AllowedReferences;
 import dev.kubeone.model.secret.FreeValue;
@@ -59,8 +58,7 @@ record OutgoingValues(Map<String, String> variables) {
         try {
             return AllowedReferences.of(variables);
         } catch (IllegalArgumentException invalid) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "read the allowed references",
                     "",
                     String.valueOf(invalid.getMessage()),

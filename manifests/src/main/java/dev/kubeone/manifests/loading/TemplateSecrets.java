@@ -71,8 +71,7 @@ final class TemplateSecrets {
     /** A local worker inherits its own secret variables from the caller. */
     private static String variable(String name, Caller caller) {
         if (WorkerSecrets.of(caller.environment()).includes(name)) {
-            throw new OperatorException(
-                    FailureKind.CREDENTIALS,
+            throw FailureKind.CREDENTIALS.error(
                     "read the variable " + name + " for an addon",
                     "",
                     "it is one of the worker's own secrets",
@@ -139,7 +138,6 @@ final class TemplateSecrets {
     }
 
     private static OperatorException failure(String why, String next) {
-        return new OperatorException(
-                FailureKind.CREDENTIALS, "read the credentials", "the credentials file", why, next);
+        return FailureKind.CREDENTIALS.error("read the credentials", "the credentials file", why, next);
     }
 }

@@ -15,8 +15,4 @@ public record Migrated(
     public Migrated {
         notes = List.copyOf(notes);
     }
-
-    public List<MigrationNote> notes(MigrationNote.Kind kind) {
-        return notes.stream().filter(note -> note.kind() == kind).toList();
-    }
 }

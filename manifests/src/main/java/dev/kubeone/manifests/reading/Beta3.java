@@ -17,18 +17,12 @@ import org.yaml.snakeyaml.nodes.Tag;
  * Converts {@code kubeone.k8c.io/v1beta3} manifests to the v1beta2 structure, preserving source locations. Reports
  * fields that v1beta3 removed.
  */
-final class Beta3 {
+record Beta3(Diagnostics diagnostics) {
     private static final String VERSION = "kubeone.k8c.io/v1beta3";
     private static final String GONE = "was removed in v1beta3";
     private static final List<String> ADDONS = List.of("addons", "addons");
     private static final List<String> DEVICE_OWNERSHIP =
             List.of("containerRuntime", "containerd", "deviceOwnershipFromSecurityContext");
-
-    private final Diagnostics diagnostics;
-
-    private Beta3(Diagnostics diagnostics) {
-        this.diagnostics = diagnostics;
-    }
 
     static boolean is(Node root) {
         return Trees.get(root, "apiVersion")

@@ -15,7 +15,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * Checks that a document has the kind and version that the field tables describe. If not, no other errors are reported.
+ * Checks that a document has the kind and version that the declarations of the fields describe. If not, no other errors are reported.
  */
 final class Header {
     private static final Set<String> OLD =

@@ -1,6 +1,7 @@
 package dev.kubeone.manifests.reading;
 
 import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.manifests.credentials.CredentialsMerge;
 import dev.kubeone.manifests.fields.ClusterDefaults;
 import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.files.FilesCheck;
@@ -15,9 +16,11 @@ import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;
 import dev.kubeone.manifests.terraform.TerraformFile;
+import dev.kubeone.manifests.terraform.TerraformMerge;
 import dev.kubeone.model.beside.FileRefusedException;
 import dev.kubeone.model.beside.FileText;
 import dev.kubeone.model.beside.RelativeFiles;
+import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.List;
 import java.util.Map;
@@ -171,5 +174,24 @@ public final class ManifestReader {
                 .map(places::warning)
                 .toList();
         return new ReadResult(problems.isEmpty() ? cluster.orElseThrow() : null, problems, warnings, secrets);
+    }
+
+    /** Values merged into a manifest before validation: first the Terraform output, then the single node, then the credentials file. */
+    record Overlay(TerraformFile terraform, Map<String, String> credentials, Optional<SingleNode> node) {
+        static final Overlay NONE = new Overlay(TerraformFile.NONE, Map.of());
+
+        Overlay {
+            credentials = Map.copyOf(credentials);
+        }
+
+        Overlay(TerraformFile terraform, Map<String, String> credentials) {
+            this(terraform, credentials, Optional.empty());
+        }
+
+        Node over(Node manifest, Diagnostics diagnostics) {
+            Node merged = TerraformMerge.merged(manifest, terraform, CloudProvider.NAMES, diagnostics);
+            return CredentialsMerge.merged(
+                    node.map(only -> only.over(merged)).orElse(merged), credentials, diagnostics);
+        }
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Generates commented starter manifests from the field tables. */
+/** Generates commented starter manifests from the declarations of the fields. */
 public final class ManifestExample {
     /** The fields of the smallest practical manifest. */
     private static final Set<String> LEAST = Set.of(

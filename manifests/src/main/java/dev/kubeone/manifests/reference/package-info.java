@@ -1,4 +1,4 @@
-/** Generates the manifest reference from the field tables that are used for parsing. */
+/** Generates the manifest reference from the declarations of the fields that are used for parsing. */
 @NullMarked
 package dev.kubeone.manifests.reference;
 

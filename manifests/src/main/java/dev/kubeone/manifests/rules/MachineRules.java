@@ -1,14 +1,12 @@
 package dev.kubeone.manifests.rules;
 
 import dev.kubeone.manifests.schema.Diagnostics;
-import dev.kubeone.model.manifest.CloudProvider;
 import dev.kubeone.model.manifest.DynamicWorker;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import dev.kubeone.model.manifest.NodeSet;
 import java.util.List;
 import java.util.Set;
 
-/** Rules about machines and node sets. */
+/** Rules about machines. */
 final class MachineRules {
     private static final String PROFILES_DOMAIN = "cluster.local";
     private static final String PROFILE_ANNOTATION = "k8c.io/operating-system-profile";
@@ -17,22 +15,6 @@ final class MachineRules {
             Set.of("osp-amzn2", "osp-flatcar", "osp-flatcar-cloud-init", "osp-rhel", "osp-rockylinux", "osp-ubuntu");
 
     static final List<Rule> ALL = List.of(
-            new Rule(
-                    "NodeSetProvider",
-                    "`controlPlane.nodeSets` requires the `controlPlane` block of the aws, hetzner, kubevirt or "
-                            + "openstack provider.",
-                    List.of(
-                            "controlPlane.nodeSets",
-                            "cloudProvider.aws.controlPlane",
-                            "cloudProvider.hetzner.controlPlane",
-                            "cloudProvider.kubevirt.controlPlane",
-                            "cloudProvider.openstack.controlPlane"),
-                    MachineRules::nodeSetProvider),
-            new Rule(
-                    "OddNodeSets",
-                    "The total number of machines in `controlPlane.nodeSets` must be odd.",
-                    List.of("controlPlane.nodeSets", "controlPlane.nodeSets[].replicas"),
-                    MachineRules::oddNodeSets),
             new Rule(
                     "NoMachinesWithoutProvider",
                     "The `none` provider does not support `machineController.deploy` or "
@@ -51,8 +33,8 @@ final class MachineRules {
                     MachineRules::dynamicWorkersNeedController),
             new Rule(
                     "DistinctWorkerSets",
-                    "Names must be unique within `dynamicWorkers` and within `controlPlane.nodeSets`.",
-                    List.of("dynamicWorkers[].name", "controlPlane.nodeSets[].name"),
+                    "Names must be unique within `dynamicWorkers` .",
+                    List.of("dynamicWorkers[].name"),
                     MachineRules::distinctWorkerSets),
             new Rule(
                     "ServiceDomainOfMachines",
@@ -62,35 +44,6 @@ final class MachineRules {
                     MachineRules::serviceDomainOfMachines));
 
     private MachineRules() {}
-
-    /** Only some providers can provision control plane machines. */
-    private static void nodeSetProvider(KubeOneCluster cluster, Diagnostics diagnostics) {
-        CloudProvider provider = cluster.cloudProvider();
-        boolean aws = provider.aws() != null && provider.aws().controlPlane() != null;
-        boolean hetzner = provider.hetzner() != null && provider.hetzner().controlPlane() != null;
-        boolean kubevirt = provider.kubevirt() != null && provider.kubevirt().controlPlane() != null;
-        boolean openstack = provider.openstack() != null && provider.openstack().controlPlane() != null;
-        boolean sets = !cluster.controlPlane().nodeSets().isEmpty();
-        if (sets && !aws && !hetzner && !kubevirt && !openstack && !diagnostics.unreadWithin("cloudProvider")) {
-            diagnostics.problem(
-                    "controlPlane.nodeSets",
-                    "the provider is not configured to provision control plane machines",
-                    "Use controlPlane.hosts, or set the controlPlane block of aws, hetzner, kubevirt or openstack");
-        }
-    }
-
-    /** An even number of etcd members tolerates no more failures than one member fewer. */
-    private static void oddNodeSets(KubeOneCluster cluster, Diagnostics diagnostics) {
-        int machines = cluster.controlPlane().nodeSets().stream()
-                .mapToInt(NodeSet::replicas)
-                .sum();
-        if (machines > 0 && machines % 2 == 0 && !diagnostics.unreadWithin("controlPlane.nodeSets")) {
-            diagnostics.problem(
-                    "controlPlane.nodeSets",
-                    "the number of control plane machines must be odd, got " + machines,
-                    "Use 1, 3 or 5");
-        }
-    }
 
     /** Machines cannot be provisioned without a cloud provider. */
     private static void noMachinesWithoutProvider(KubeOneCluster cluster, Diagnostics diagnostics) {
@@ -134,24 +87,16 @@ final class MachineRules {
         }
     }
 
-    /** MachineDeployments and node sets are identified by name. */
+    /** MachineDeployments are identified by name. */
     private static void distinctWorkerSets(KubeOneCluster cluster, Diagnostics diagnostics) {
-        unique(
-                "dynamicWorkers",
-                cluster.dynamicWorkers().stream().map(DynamicWorker::name).toList(),
-                diagnostics);
-        unique(
-                "controlPlane.nodeSets",
-                cluster.controlPlane().nodeSets().stream().map(NodeSet::name).toList(),
-                diagnostics);
-    }
-
-    private static void unique(String path, List<String> names, Diagnostics diagnostics) {
+        var names = cluster.dynamicWorkers().stream().map(DynamicWorker::name).toList();
         for (int i = 0; i < names.size(); i++) {
             int first = names.indexOf(names.get(i));
             if (!names.get(i).isEmpty() && first < i) {
                 diagnostics.problem(
-                        path + "[" + i + "].name", path + "[" + first + "] has the same name", "Choose another name");
+                        "dynamicWorkers[" + i + "].name",
+                        "dynamicWorkers[" + first + "] has the same name",
+                        "Choose another name");
             }
         }
     }

@@ -50,14 +50,6 @@ final class ProviderRules {
                     List.of("cloudProvider.hetzner.networkID", "cloudProvider.hetzner.controlPlane"),
                     ProviderRules::hetznerNetworkGiven),
             new Rule(
-                    "KubevirtEndpointGiven",
-                    "KubeVirt machines without a load balancer require `apiEndpoint.host`.",
-                    List.of(
-                            "controlPlane.nodeSets",
-                            "apiEndpoint.host",
-                            "cloudProvider.kubevirt.controlPlane.loadBalancer"),
-                    ProviderRules::kubevirtEndpointGiven),
-            new Rule(
                     "NoExternalDirector",
                     "vmwareCloudDirector does not support `cloudProvider.external`.",
                     List.of("cloudProvider.external"),
@@ -136,22 +128,6 @@ final class ProviderRules {
                     "cloudProvider.hetzner",
                     "controlPlane requires networkID",
                     "Set it to the name or ID of the private network");
-        }
-    }
-
-    /** Without a load balancer, the address of the API server is not known in advance. */
-    private static void kubevirtEndpointGiven(KubeOneCluster cluster, Diagnostics diagnostics) {
-        CloudProvider.Kubevirt kubevirt = cluster.cloudProvider().kubevirt();
-        boolean balanced = kubevirt != null
-                && kubevirt.controlPlane() != null
-                && kubevirt.controlPlane().loadBalancer() != null;
-        boolean sets = kubevirt != null && !cluster.controlPlane().nodeSets().isEmpty();
-        boolean unknown = cluster.apiEndpoint().host().isEmpty() && !diagnostics.unreadWithin("apiEndpoint");
-        if (sets && !balanced && unknown) {
-            diagnostics.problem(
-                    "controlPlane.nodeSets",
-                    "the API server address cannot be determined",
-                    "Set apiEndpoint.host or cloudProvider.kubevirt.controlPlane.loadBalancer");
         }
     }
 

@@ -1,9 +1,6 @@
 package dev.kubeone.manifests.schema;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.kubeone.catalog.resources.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -64,18 +61,12 @@ public final class UpstreamFields {
         static final List<Line> LINES = read();
 
         private static List<Line> read() {
-            try (InputStream stream = UpstreamFields.class.getResourceAsStream("upstream-fields.txt")) {
-                if (stream == null) {
-                    throw new IllegalStateException("upstream-fields.txt is missing in this build");
-                }
-                String text = new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-                return text.lines()
-                        .filter(line -> !line.startsWith("#"))
-                        .map(Line::of)
-                        .toList();
-            } catch (IOException e) {
-                throw new UncheckedIOException("upstream-fields.txt cannot be read", e);
-            }
+            return new Resource(UpstreamFields.class, "upstream-fields.txt")
+                    .text()
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(Line::of)
+                    .toList();
         }
     }
 }

@@ -1,8 +1,6 @@
 package dev.kubeone.manifests.templates;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.kubeone.catalog.resources.Resource;
 import java.util.Locale;
 import java.util.Properties;
 
@@ -18,12 +16,6 @@ final class GoNames {
     }
 
     private static Properties others() {
-        try (InputStream names = GoNames.class.getResourceAsStream("go-names.properties")) {
-            var all = new Properties();
-            all.load(names);
-            return all;
-        } catch (IOException e) {
-            throw new UncheckedIOException("go-names.properties cannot be read", e);
-        }
+        return new Resource(GoNames.class, "go-names.properties").properties();
     }
 }

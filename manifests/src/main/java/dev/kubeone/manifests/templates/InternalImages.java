@@ -5,13 +5,11 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.catalog.components.VersionedImage;
 import dev.kubeone.catalog.objects.Images;
 import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.catalog.resources.Resource;
 import dev.kubeone.catalog.templates.GoLiterals;
 import dev.kubeone.manifests.gotemplate.Go;
 import dev.kubeone.manifests.schema.Suggestions;
 import dev.kubeone.model.manifest.KubeOneCluster;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -52,10 +50,7 @@ final class InternalImages {
     }
 
     private static Map<String, VersionedImage> read() {
-        try (InputStream file = InternalImages.class.getResourceAsStream("images.yaml")) {
-            return new YAMLMapper().readValue(file, new TypeReference<>() {});
-        } catch (IOException e) {
-            throw new UncheckedIOException("images.yaml cannot be read", e);
-        }
+        return new Resource(InternalImages.class, "images.yaml")
+                .read(text -> new YAMLMapper().readValue(text, new TypeReference<Map<String, VersionedImage>>() {}));
     }
 }

@@ -14,17 +14,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /** The attributes of an object in a Terraform output. Absent, null and empty attributes are equivalent. */
-final class Attributes {
-    private final Node node;
-    private final YamlPath path;
-    private final Diagnostics diagnostics;
-
-    private Attributes(Node node, YamlPath path, Diagnostics diagnostics) {
-        this.node = node;
-        this.path = path;
-        this.diagnostics = diagnostics;
-    }
-
+record Attributes(Node node, YamlPath path, Diagnostics diagnostics) {
     /**
      * Returns the attributes and reports unknown ones. If the value is not an object, reports that and returns empty.
      */
@@ -45,14 +35,6 @@ final class Attributes {
             }
         }
         return Optional.of(new Attributes(node, path, diagnostics));
-    }
-
-    Node node() {
-        return node;
-    }
-
-    YamlPath path() {
-        return path;
     }
 
     /** Returns the attribute's value if it is set. */

@@ -12,7 +12,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 
 /** A group of hosts with shared settings. Addresses are lists, and all other attributes apply to every host. */
-final class HostGroup {
+record HostGroup(Attributes group, Diagnostics diagnostics) {
     private static final String PUBLIC = "public_address";
     private static final String PRIVATE = "private_address";
     private static final String BASTION = "bastion";
@@ -46,14 +46,6 @@ final class HostGroup {
             Map.entry("bastion_private_key_file", "bastionPrivateKeyFile"),
             Map.entry("labels", "labels"),
             Map.entry("annotations", "annotations"));
-
-    private final Attributes group;
-    private final Diagnostics diagnostics;
-
-    HostGroup(Attributes group, Diagnostics diagnostics) {
-        this.group = group;
-        this.diagnostics = diagnostics;
-    }
 
     /** Names of all attributes. */
     static Stream<String> names() {

@@ -3,18 +3,12 @@ package dev.kubeone.manifests.yaml;
 import java.util.Optional;
 
 /** Finds the entry or item at a path, following aliases and merge keys. */
-final class TextSpanSearch {
+record TextSpanSearch(TextSpan root) {
     /** An entry and the mapping that contains it. */
     record Found(TextSpan map, TextSpan.Entry entry) {
         int index() {
             return map.entries.indexOf(entry);
         }
-    }
-
-    private final TextSpan root;
-
-    TextSpanSearch(TextSpan root) {
-        this.root = root;
     }
 
     Optional<Found> entry(YamlPlace at) {

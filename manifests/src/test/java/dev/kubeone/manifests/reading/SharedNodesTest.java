@@ -12,6 +12,7 @@ import dev.kubeone.manifests.migration.MigrationNote;
 import dev.kubeone.manifests.migration.MigrationRefusedException;
 import dev.kubeone.manifests.migration.Obstacle;
 import dev.kubeone.manifests.migration.OldManifests;
+import dev.kubeone.manifests.reading.ManifestReader.Overlay;
 import dev.kubeone.manifests.schema.Diagnostics;
 import dev.kubeone.manifests.schema.YamlPath;
 import dev.kubeone.manifests.schema.YamlTree;

@@ -76,8 +76,7 @@ public final class LatestBackup {
     }
 
     private static OperatorException refused(Backup about, String why) {
-        return new OperatorException(
-                FailureKind.REFUSED_BY_GUARD,
+        return FailureKind.REFUSED_BY_GUARD.error(
                 "select the latest backup",
                 about.cluster(),
                 why,

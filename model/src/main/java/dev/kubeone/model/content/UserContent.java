@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.HelmRelease.HelmValues;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -73,8 +72,7 @@ public record UserContent(KubeOneCluster manifest, FileBundle files) {
     /** A second layer would be opened after the limits of the request's signer were checked. */
     private static String once(String text) {
         if (isSealed(text) || text.contains(SEALED_VALUES)) {
-            throw new OperatorException(
-                    FailureKind.MANIFEST,
+            throw FailureKind.MANIFEST.error(
                     "open the manifest's files and values",
                     "",
                     "a sealed text contains another one, or the reserved key " + SEALED_VALUES,
@@ -113,8 +111,7 @@ public record UserContent(KubeOneCluster manifest, FileBundle files) {
         try {
             return JSON.readValue(json, new TypeReference<>() {});
         } catch (JsonProcessingException quotesTheText) {
-            throw new OperatorException(
-                    FailureKind.MANIFEST,
+            throw FailureKind.MANIFEST.error(
                     "open inline Helm values",
                     "",
                     "the value of " + SEALED_VALUES + " is not a sealed JSON object",

@@ -94,8 +94,7 @@ public record EtcdStatus(
         if (!unreachable.isEmpty() && unreachable.size() == members.size()) {
             throw new OperatorException(unreachable.get(0));
         }
-        throw new OperatorException(
-                FailureKind.ETCD,
+        throw FailureKind.ETCD.error(
                 what,
                 cluster,
                 "no etcd member responds: " + problems(),
@@ -114,8 +113,7 @@ public record EtcdStatus(
                 .filter(member -> !wanted.isEmpty()
                         && List.of(member.name(), member.host(), member.id()).contains(wanted))
                 .findFirst()
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.ETCD,
+                .orElseThrow(() -> FailureKind.ETCD.error(
                         what,
                         cluster,
                         "etcd member \"" + wanted + "\" not found",

@@ -9,20 +9,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds nodes whose hosts were removed from the manifest. Nodes of MachineDeployments are excluded. */
-public final class UnlistedNodes {
+public record UnlistedNodes(KubeOneCluster manifest, ClusterFacts facts) {
     /**
      * The node annotation that stores the pinned host key, so that it is available after the host is removed from the
      * manifest.
      */
     public static final String SSH_HOST_KEY = "kubeone.io/ssh-host-key";
-
-    private final KubeOneCluster manifest;
-    private final ClusterFacts facts;
-
-    public UnlistedNodes(KubeOneCluster manifest, ClusterFacts facts) {
-        this.manifest = manifest;
-        this.facts = facts;
-    }
 
     /** Returns the nodes that match no host by name or address. */
     public List<NodeFacts> nodes() {

@@ -1,5 +1,7 @@
 package dev.kubeone.model.failure;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The categories of failure, each with its exit code and whether it is retryable.
  *
@@ -44,5 +46,14 @@ public enum FailureKind {
     /** Whether a retry can succeed without operator intervention. */
     public boolean retryable() {
         return retryable;
+    }
+
+    /** Returns the exception for a {@link Failure} of this kind. */
+    public OperatorException error(String what, String where, String why, String next) {
+        return error(what, where, why, next, null);
+    }
+
+    public OperatorException error(String what, String where, String why, String next, @Nullable Throwable cause) {
+        return new OperatorException(new Failure(this, what, where, why, next), cause);
     }
 }

@@ -18,15 +18,6 @@ public final class OperatorException extends RuntimeException {
         this.failure = failure;
     }
 
-    public OperatorException(FailureKind kind, String what, String where, String why, String next) {
-        this(new Failure(kind, what, where, why, next));
-    }
-
-    public OperatorException(
-            FailureKind kind, String what, String where, String why, String next, @Nullable Throwable cause) {
-        this(new Failure(kind, what, where, why, next), cause);
-    }
-
     public Failure failure() {
         return failure;
     }

@@ -16,7 +16,6 @@ public enum NumberCheck {
     SHUTDOWN_DELAY("time in seconds", "a number from 0 to 25", 0, 25),
     HTTP_STATUS("HTTP status", "a number from 100 to 599", 100, 599),
     POSITIVE("number", "a number of at least 1", 1, Long.MAX_VALUE),
-    GENERATION("number", "a number of at least 0", 0, Long.MAX_VALUE),
     PIDS_LIMIT("number", "-1 or a number of at least 1", 1, Long.MAX_VALUE),
     /** A quota below 2 GiB would be smaller than the etcd default. */
     ETCD_QUOTA("bytes", "0 or a number of at least 2147483648 (2 GiB)", 1L << 31, Long.MAX_VALUE);

@@ -63,7 +63,6 @@ public record ClusterNetwork(
     public static final String IPV4 = "IPv4";
     public static final String IPV6 = "IPv6";
     public static final String IPV4_IPV6 = "IPv4+IPv6";
-    public static final String IPV6_IPV4 = "IPv6+IPv4";
 
     public ClusterNetwork {
         clusterDNS = List.copyOf(clusterDNS);

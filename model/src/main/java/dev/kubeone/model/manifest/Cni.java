@@ -114,8 +114,5 @@ public record Cni(
             Integer mtu) {
         /** Tunnels traffic between nodes. Works on any network. */
         public static final String VXLAN = "vxlan";
-
-        /** Routes traffic directly between nodes, which must be on the same network. */
-        public static final String HOST_GW = "host-gw";
     }
 }

@@ -1,7 +1,9 @@
 package dev.kubeone.model.manifest;
 
 import dev.kubeone.model.fields.Block;
+import dev.kubeone.model.fields.Field;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The hosts that run the control plane with stacked etcd.
@@ -10,10 +12,12 @@ import java.util.List;
  * @param nodeSets Control plane machines to provision at the cloud provider, as an alternative to {@code hosts}.
  */
 @Block("control plane")
-public record ControlPlane(@Block("control plane host") List<HostConfig> hosts, List<NodeSet> nodeSets) {
+public record ControlPlane(
+        @Block("control plane host") List<HostConfig> hosts,
+        @Field(like = "[{name: cp, replicas: 3}]") List<Map<String, Object>> nodeSets) {
     public ControlPlane {
         hosts = List.copyOf(hosts);
-        nodeSets = List.copyOf(nodeSets);
+        nodeSets = nodeSets.stream().map(FreeForm::copyOf).toList();
     }
 
     /** Returns a control plane on pre-existing hosts. */

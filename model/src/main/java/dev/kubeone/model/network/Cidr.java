@@ -31,12 +31,6 @@ public record Cidr(IpAddress address, int prefix) {
         return prefix <= other.prefix ? contains(other.address) : other.contains(address);
     }
 
-    /** Whether the address has no host bits set. */
-    public boolean canonical() {
-        int lowest = address.value().getLowestSetBit();
-        return lowest < 0 || lowest >= address.bits() - prefix;
-    }
-
     /** Returns the address at an offset from the start of this IPv4 network, in dotted notation. */
     public String ipv4At(int offset) {
         int free = address.bits() - prefix;

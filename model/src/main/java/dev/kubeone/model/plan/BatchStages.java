@@ -6,13 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /** Builds the stages of work in batches, with a gate after each batch. Has no side effects. */
-public final class BatchStages {
-    private final BatchPolicy batchPolicy;
-
-    public BatchStages(BatchPolicy batchPolicy) {
-        this.batchPolicy = batchPolicy;
-    }
-
+public record BatchStages(BatchPolicy batchPolicy) {
     /**
      * @param of the title of the work, such as "Upgrade workers"
      * @param lanes one lane per worker

@@ -53,12 +53,6 @@ class CidrTest {
         assertThat(Cidr.parse(text)).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"10.244.0.0/16, true", "10.244.1.0/16, false", "0.0.0.0/0, true", "::1/128, true", "::1/64, false"})
-    void theUsualFormHasNoHostBits(String text, boolean canonical) {
-        assertThat(cidr(text).canonical()).isEqualTo(canonical);
-    }
-
     @Test
     void parsesAddressesLikeTheJdk() throws UnknownHostException {
         Random random = new Random(0);

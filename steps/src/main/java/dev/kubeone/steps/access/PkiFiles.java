@@ -29,7 +29,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** Reads CAs and keys from the first control plane that has them, starting with the leader. */
-public final class PkiFiles {
+public record PkiFiles(Hosts hosts) {
     private static final String PKI = "etc/kubernetes/pki/";
     private static final String CA_CERTIFICATE = PKI + "ca.crt";
     private static final String CA_KEY = PKI + "ca.key";
@@ -50,14 +50,8 @@ public final class PkiFiles {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final int OWNER_ONLY = 0600;
 
-    private final Hosts hosts;
-
     /** The cluster CA in PEM format. */
     public record Ca(String certificates, Secret key) {}
-
-    public PkiFiles(Hosts hosts) {
-        this.hosts = hosts;
-    }
 
     /** @throws OperatorException if no reachable control plane has the certificate and its key */
     public Ca ca(List<HostConfig> controlPlanes) {
@@ -134,8 +128,7 @@ public final class PkiFiles {
     }
 
     private static OperatorException missing(HostConfig host, List<String> names, boolean all) {
-        return new OperatorException(
-                FailureKind.COMMAND_FAILED,
+        return FailureKind.COMMAND_FAILED.error(
                 WHAT,
                 host.displayName(),
                 all ? "/etc/kubernetes/pki has no CA" : "missing /" + String.join(", /", names),

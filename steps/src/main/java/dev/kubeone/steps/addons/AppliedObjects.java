@@ -239,8 +239,7 @@ public final class AppliedObjects {
     }
 
     public static OperatorException changed(StepContext context) {
-        return new OperatorException(
-                FailureKind.MANIFEST,
+        return FailureKind.MANIFEST.error(
                 context.input().step().title(),
                 "",
                 "the objects differ from the plan because the manifest or the worker build changed after planning",

@@ -16,13 +16,7 @@ import java.util.function.Predicate;
  * Applies a catalog component. Each component has an instance, and any instance can run the planned step of another.
  */
 @Does("apply a component")
-public final class ApplyComponent implements ClusterStep<AppliedObjects.Inputs> {
-    private final Component component;
-
-    public ApplyComponent(Component component) {
-        this.component = component;
-    }
-
+public record ApplyComponent(Component component) implements ClusterStep<AppliedObjects.Inputs> {
     @Override
     public String title() {
         return component.title();

@@ -156,8 +156,7 @@ public final class CheckReadiness implements ClusterStep<CheckReadiness.Inputs> 
 
     /** Not retried, because another attempt would only repeat the wait. */
     private OperatorException stopped(String why, Target target) {
-        return new OperatorException(
-                FailureKind.WAITING_FOR_DECISION,
+        return FailureKind.WAITING_FOR_DECISION.error(
                 title(),
                 "",
                 why,

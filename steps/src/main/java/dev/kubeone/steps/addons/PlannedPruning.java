@@ -4,7 +4,7 @@ import dev.kubeone.model.facts.Leftover;
 import dev.kubeone.model.plan.Count;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.addons.objects.ObjectSet;
-import dev.kubeone.steps.dns.DnsCacheInUse;
+import dev.kubeone.steps.dns.DnsCacheGuards;
 import dev.kubeone.steps.plan.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ public record PlannedPruning(ClusterView view, List<Leftover> leftovers) {
         }
         var wanted = view.components().stream().map(ObjectSet::name).collect(Collectors.toSet());
         return present.stream()
-                .filter(name -> !wanted.contains(name) && !DnsCacheInUse.keeps(view, name))
+                .filter(name -> !wanted.contains(name) && !DnsCacheGuards.DnsCacheInUse.keeps(view, name))
                 .toList();
     }
 

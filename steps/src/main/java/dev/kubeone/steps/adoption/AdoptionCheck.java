@@ -11,10 +11,10 @@ import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.kubeadm.ComponentFlags;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.settings.KeptSettings;
 import dev.kubeone.steps.settings.Setting;
 import dev.kubeone.steps.settings.SettingsReport;
+import dev.kubeone.steps.step.Uses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The configuration that KubeOne or kubeadm left on a node. There are no facts for a node that a run created. */
+@Uses({"settings/report.sh", "kubelet/record.sh"})
 public final class AdoptionCheck extends HostCheck<AdoptionCheck.Facts> {
     public static final AdoptionCheck ADOPTION = new AdoptionCheck();
 
@@ -65,11 +66,6 @@ public final class AdoptionCheck extends HostCheck<AdoptionCheck.Facts> {
     private AdoptionCheck() {
         super("adoption", "the settings of KubeOne or kubeadm", Facts.class, 30);
         guard(Scope.CONFIGURE, new Adoptable(), new InheritedSettings());
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector().with("settings/report.sh", "kubelet/record.sh");
     }
 
     @Override

@@ -1,8 +1,6 @@
 package dev.kubeone.steps.apiserver;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.kubeone.catalog.resources.Resource;
 
 /** The API server's audit policy. */
 public final class AuditPolicy {
@@ -15,13 +13,6 @@ public final class AuditPolicy {
 
     /** Returns the default policy. */
     static String text() {
-        try (var resource = AuditPolicy.class.getResourceAsStream(RESOURCE)) {
-            if (resource == null) {
-                throw new IllegalStateException(RESOURCE + " is missing from this build");
-            }
-            return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(RESOURCE, e);
-        }
+        return new Resource(AuditPolicy.class, RESOURCE).text();
     }
 }

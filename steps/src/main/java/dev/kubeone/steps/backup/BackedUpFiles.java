@@ -50,7 +50,7 @@ record BackedUpFiles(
                 Duration.ofSeconds(30)));
         if (!result.succeeded()) {
             var failure = ScriptReport.failure(WHAT, host, result);
-            throw new OperatorException(FailureKind.ETCD, WHAT, host, failure.why(), failure.next());
+            throw FailureKind.ETCD.error(WHAT, host, failure.why(), failure.next());
         }
         var files = new TreeMap<String, byte[]>();
         var values = new TreeMap<String, String>();
@@ -63,8 +63,7 @@ record BackedUpFiles(
         });
         var missing = REQUIRED.stream().filter(path -> !files.containsKey(path)).toList();
         if (!missing.isEmpty()) {
-            throw new OperatorException(
-                    FailureKind.ETCD,
+            throw FailureKind.ETCD.error(
                     WHAT,
                     host,
                     "missing " + String.join(", ", missing),

@@ -21,26 +21,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Takes a snapshot and the keys from one control plane, and streams them into the store. */
-public final class BackupTaker {
-
+public record BackupTaker(Function<HostConfig, HostSession> sessions, BackupStore store, Consumer<String> progress) {
     static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-
-    private final Function<HostConfig, HostSession> sessions;
-    private final BackupStore store;
-    private final Consumer<String> progress;
 
     /**
      * @param origin the same for all attempts, so that a retry finds the backup of an attempt that succeeded
      * @param recipients used if the cluster's record has none
      */
     public record Order(String cluster, String origin, boolean scheduled, boolean automatic, List<String> recipients) {}
-
-    public BackupTaker(Function<HostConfig, HostSession> sessions, BackupStore store, Consumer<String> progress) {
-        this.sessions = sessions;
-        this.store = store;
-        this.progress = progress;
-    }
 
     /**
      * @throws dev.kubeone.model.failure.OperatorException if no member provides a snapshot or the store fails

@@ -25,19 +25,10 @@ import java.util.stream.Collectors;
  * Restores a backup into a scratch etcd on a control plane, and compares the result with the backup's record and with
  * the cluster. The cluster's own etcd is only read.
  */
-public final class BackupVerifier {
-
+public record BackupVerifier(Function<HostConfig, HostSession> sessions, BackupStore store) {
     private static final String WHAT = "verify the backup";
     private static final Duration SHORT = Duration.ofMinutes(2);
     private static final Duration LONG = Duration.ofMinutes(25);
-
-    private final Function<HostConfig, HostSession> sessions;
-    private final BackupStore store;
-
-    public BackupVerifier(Function<HostConfig, HostSession> sessions, BackupStore store) {
-        this.sessions = sessions;
-        this.store = store;
-    }
 
     /**
      * Verifies the backup on the last control plane that can do it, and records the result.
@@ -110,8 +101,7 @@ public final class BackupVerifier {
             throw damaged(backup, "etcdutl rejects its snapshot (" + found.get("rejected") + ")");
         }
         if (!found.containsKey("revision")) {
-            throw new OperatorException(
-                    FailureKind.COMMAND_FAILED, WHAT, host, "could not read the scratch etcd's revision", "retry");
+            throw FailureKind.COMMAND_FAILED.error(WHAT, host, "could not read the scratch etcd's revision", "retry");
         }
         var revision = Long.parseLong(found.get("revision"));
         // Expired leases and compacted deletions may raise the revision.
@@ -134,8 +124,7 @@ public final class BackupVerifier {
     }
 
     private static OperatorException damaged(Backup backup, String why) {
-        return new OperatorException(
-                FailureKind.REFUSED_BY_GUARD,
+        return FailureKind.REFUSED_BY_GUARD.error(
                 WHAT + " " + backup.name(),
                 backup.cluster(),
                 why,

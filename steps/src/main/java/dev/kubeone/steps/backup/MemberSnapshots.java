@@ -27,14 +27,10 @@ import java.util.function.Function;
  * Provides a temporary snapshot file from the member with the highest revision. Health is ignored: without quorum no
  * member is healthy, and one whose data was wiped may be a healthy, empty cluster of its own.
  */
-public final class MemberSnapshots {
-
+public record MemberSnapshots(Function<HostConfig, HostSession> sessions, Consumer<String> progress) {
     private static final String WHAT = "take a snapshot of etcd";
     private static final Duration QUERY = Duration.ofSeconds(20);
     private static final int MOST_AT_ONCE = 10;
-
-    private final Function<HostConfig, HostSession> sessions;
-    private final Consumer<String> progress;
 
     /**
      * A snapshot file that exists until {@link #use} returns.
@@ -56,11 +52,6 @@ public final class MemberSnapshots {
 
     /** @param problem why the member's revision is unknown, or "" */
     private record Candidate(HostConfig host, long revision, String problem) {}
-
-    public MemberSnapshots(Function<HostConfig, HostSession> sessions, Consumer<String> progress) {
-        this.sessions = sessions;
-        this.progress = progress;
-    }
 
     /** Passes a snapshot to {@code work}. If that fails because of the host, the next member is tried. */
     public <R> R use(List<HostConfig> controlPlanes, Function<OnHost, R> work) {
@@ -85,8 +76,7 @@ public final class MemberSnapshots {
             problems.add(member.host().displayName() + " (" + why + ")");
             progress.accept("could not take a snapshot on " + member.host().displayName() + ": " + why);
         }
-        throw new OperatorException(
-                FailureKind.ETCD,
+        throw FailureKind.ETCD.error(
                 WHAT,
                 "",
                 "it failed on " + String.join(", ", problems),
@@ -100,7 +90,7 @@ public final class MemberSnapshots {
                     .toList();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(FailureKind.RUNTIME, WHAT, "", "the worker is stopping", "retry", e);
+            throw FailureKind.RUNTIME.error(WHAT, "", "the worker is stopping", "retry", e);
         }
     }
 
@@ -132,8 +122,7 @@ public final class MemberSnapshots {
         var file = member.take(name);
         try {
             if (file.revision() <= 0 || file.keys() <= 0) {
-                throw new OperatorException(
-                        FailureKind.ETCD,
+                throw FailureKind.ETCD.error(
                         "verify the snapshot of etcd",
                         host.displayName(),
                         "etcdutl reports " + file.keys() + " keys at revision " + file.revision(),

@@ -7,13 +7,14 @@ import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** The built-in API endpoint on a control plane. */
+@Uses("balancer/built-in.sh")
 public final class BalancerCheck extends HostCheck<BalancerCheck.Facts> {
     public static final BalancerCheck BALANCER = new BalancerCheck();
 
@@ -40,11 +41,6 @@ public final class BalancerCheck extends HostCheck<BalancerCheck.Facts> {
     private BalancerCheck() {
         super("balancer", "the built-in API endpoint", Facts.class, 30);
         guard(Scope.CONFIGURE, new VirtualIpUsable());
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector().with("balancer/built-in.sh");
     }
 
     @Override

@@ -89,13 +89,8 @@ final class BlobPush {
             }
         } catch (IOException e) {
             // The session replaces this failure if the connection caused it.
-            throw new OperatorException(
-                    FailureKind.RUNTIME,
-                    "read the bundle",
-                    "",
-                    FileFault.why(e),
-                    "check the bundle's file on the worker, then retry",
-                    e);
+            throw FailureKind.RUNTIME.error(
+                    "read the bundle", "", FileFault.why(e), "check the bundle's file on the worker, then retry", e);
         }
     }
 

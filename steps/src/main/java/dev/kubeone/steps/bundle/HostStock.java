@@ -38,7 +38,7 @@ public record HostStock(
         Set<String> unavailable) {
 
     /** Exists on a host that has received anything. */
-    static final String MARKER = "/var/lib/kubeone-bundle/README";
+    public static final String MARKER = "/var/lib/kubeone-bundle/README";
 
     static final Script SCRIPT =
             Script.file("bundle/read-stock.sh").with("bundle/stock.sh").knowing("bundle");

@@ -10,6 +10,7 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -51,9 +52,11 @@ public abstract class HostCheck<F extends Record> {
         return guards.getOrDefault(scope, List.of()).stream();
     }
 
-    /** Override this to add the shell functions that the collector uses. */
+    /** {@link Uses} adds the shell functions that it calls. */
     public Script collector() {
-        return Script.file(Script.directory(getClass()) + "collect.sh").with("check/functions.sh");
+        return Script.file(Script.directory(getClass()) + "collect.sh")
+                .with("check/functions.sh")
+                .withThoseOf(getClass());
     }
 
     /** Parses the collector's raw output, which is not stored, and adds the resulting facts. */

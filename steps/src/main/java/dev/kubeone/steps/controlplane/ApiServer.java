@@ -6,8 +6,6 @@ import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.apiserver.ControlPlaneFiles;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.HostPhase;
-import dev.kubeone.steps.feature.OnHost;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** The control plane configuration from the manifest. */
@@ -17,14 +15,8 @@ public final class ApiServer extends Feature {
                 "api-server",
                 DriftKind.files,
                 "control plane component flags and the files that the API server flags reference");
-    }
-
-    @Override
-    public List<OnHost> onHosts() {
-        return List.of(
-                new OnHost(HostPhase.CONTROL_PLANE, new ConfigureApiServer()),
-                new OnHost(HostPhase.CONTROL_PLANE, new ConfigureComponents()),
-                new OnHost(HostPhase.AFTER_JOINS, new ProtectEtcd()));
+        add(HostPhase.CONTROL_PLANE, new ConfigureApiServer(), new ConfigureComponents());
+        add(HostPhase.AFTER_JOINS, new ProtectEtcd());
     }
 
     @Override

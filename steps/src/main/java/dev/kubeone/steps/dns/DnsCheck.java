@@ -54,7 +54,7 @@ public final class DnsCheck extends HostCheck<DnsCheck.Facts> {
                 Scope.JOIN,
                 new BareHostGuard("NameServersReachable", (view, host) -> servers(host.facts())),
                 new BareHostGuard("LocalhostNamed", this::localhost));
-        guard(Scope.CONFIGURE, new DnsCacheInUse(), new DnsCacheAllowed());
+        guard(Scope.CONFIGURE, new DnsCacheGuards.DnsCacheInUse(), new DnsCacheGuards.DnsCacheAllowed());
     }
 
     @Override

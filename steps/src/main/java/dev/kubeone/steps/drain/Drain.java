@@ -1,7 +1,6 @@
 package dev.kubeone.steps.drain;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.DrainPolicy;
 import dev.kubeone.model.manifest.DrainPolicy.Then;
 import dev.kubeone.model.messages.StepResult;
@@ -212,15 +211,15 @@ public final class Drain {
         } else {
             api.nodes().forgetDrain(node);
         }
-        throw new OperatorException(
-                skip ? FailureKind.DONE_IN_PART : FailureKind.WAITING_FOR_DECISION,
-                "drain node " + node,
-                "",
-                text,
-                "add replicas, fix unhealthy pods or relax the budget, then retry; to continue without evicting these"
-                        + " pods, skip the step; to delete them regardless of their budgets, run: kubeone-client force "
-                        + context.input().cluster() + " --step "
-                        + context.input().step().id());
+        throw (skip ? FailureKind.DONE_IN_PART : FailureKind.WAITING_FOR_DECISION)
+                .error(
+                        "drain node " + node,
+                        "",
+                        text,
+                        "add replicas, fix unhealthy pods or relax the budget, then retry; to continue without evicting these"
+                                + " pods, skip the step; to delete them regardless of their budgets, run: kubeone-client force "
+                                + context.input().cluster() + " --step "
+                                + context.input().step().id());
     }
 
     private String message(Cordon cordon) {

@@ -65,8 +65,4 @@ record PodsToMove(List<NodePod> toAsk, List<NodePod> leaving, List<NodePod> forb
     boolean none() {
         return toAsk.isEmpty() && leaving.isEmpty() && forbidden.isEmpty();
     }
-
-    int count() {
-        return toAsk.size() + leaving.size() + forbidden.size();
-    }
 }

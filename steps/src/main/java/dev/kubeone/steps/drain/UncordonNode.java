@@ -1,7 +1,6 @@
 package dev.kubeone.steps.drain;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.kubernetes.Cordon;
@@ -93,8 +92,7 @@ public final class UncordonNode implements HostStep<UncordonNode.Inputs> {
             }
             var problem = Fault.combined(faults);
             if (time.now().isAfter(deadline)) {
-                throw new OperatorException(
-                        FailureKind.WAITING_FOR_DECISION,
+                throw FailureKind.WAITING_FOR_DECISION.error(
                         title(),
                         "",
                         problem.why(),

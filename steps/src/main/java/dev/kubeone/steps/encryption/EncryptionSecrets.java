@@ -5,7 +5,6 @@ import dev.kubeone.hosts.Secret;
 import dev.kubeone.manifests.files.FileKind;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.plan.ClusterView;
@@ -40,8 +39,7 @@ public final class EncryptionSecrets {
         }
         var secret = context.secrets().resolve(reference);
         if (!FileKind.ENCRYPTION.holds(secret.reveal())) {
-            throw new OperatorException(
-                    FailureKind.MANIFEST,
+            throw FailureKind.MANIFEST.error(
                     ACTION,
                     "",
                     "features.encryptionProviders.customEncryptionConfiguration is not "
@@ -80,8 +78,7 @@ public final class EncryptionSecrets {
                 var result = context.session(host)
                         .run(new Command(SCRIPT, Script.file(SCRIPT).text(), Map.of(), READ));
                 if (!result.succeeded()) {
-                    throw new OperatorException(
-                            FailureKind.COMMAND_FAILED,
+                    throw FailureKind.COMMAND_FAILED.error(
                             ACTION,
                             host.displayName(),
                             "the script exited with code " + result.exitCode(),

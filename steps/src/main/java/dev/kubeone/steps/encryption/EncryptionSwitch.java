@@ -10,15 +10,10 @@ import java.util.List;
 /**
  * Blocks enabling or disabling encryption at an unsafe time. An API server without the key cannot read the data in
  * etcd, and one with the key must not encrypt before the others can decrypt.
+ *
+ * @param upgrade whether API servers are about to be replaced one by one
  */
-public final class EncryptionSwitch implements Guard {
-    private final boolean upgrade;
-
-    /** @param upgrade whether API servers are about to be replaced one by one */
-    public EncryptionSwitch(boolean upgrade) {
-        this.upgrade = upgrade;
-    }
-
+public record EncryptionSwitch(boolean upgrade) implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         var seen = view.controlPlanes().stream()

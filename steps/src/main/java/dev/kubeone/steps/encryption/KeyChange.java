@@ -76,8 +76,7 @@ public final class KeyChange {
     private static String output(StepContext context, HostConfig host, String name, Script script, Duration limit) {
         var result = context.session(host).run(new Command(name, script.text(), Map.of(), limit));
         if (!result.succeeded()) {
-            throw new OperatorException(
-                    FailureKind.COMMAND_FAILED,
+            throw FailureKind.COMMAND_FAILED.error(
                     "check which encryption keys are in use",
                     host.displayName(),
                     name + " exited with code " + result.exitCode() + ": "
@@ -88,8 +87,7 @@ public final class KeyChange {
     }
 
     private static OperatorException refused(HostConfig host, String why, String next) {
-        return new OperatorException(
-                FailureKind.WAITING_FOR_DECISION,
+        return FailureKind.WAITING_FOR_DECISION.error(
                 "change the encryption configuration",
                 host.displayName(),
                 why,

@@ -8,12 +8,13 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The API endpoint as seen from a host, and the host's local API server. */
+@Uses({"check/curl.sh", "kubelet/record.sh"})
 public final class EndpointCheck extends HostCheck<EndpointCheck.Facts> {
     public static final EndpointCheck ENDPOINT = new EndpointCheck();
 
@@ -35,14 +36,9 @@ public final class EndpointCheck extends HostCheck<EndpointCheck.Facts> {
 
     private EndpointCheck() {
         super("endpoint", "the API endpoint", Facts.class, 45);
-        guard(Scope.CONFIGURE, new SameEndpoint(), HostGuard.of("SshForwarding", this::forwarding));
-        guard(Scope.INSTALL, new EndpointAddress());
-        guard(Scope.JOIN, new EndpointUnused(), new EndpointReached());
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector().with("check/curl.sh", "kubelet/record.sh");
+        guard(Scope.CONFIGURE, new EndpointGuards.SameEndpoint(), HostGuard.of("SshForwarding", this::forwarding));
+        guard(Scope.INSTALL, new EndpointGuards.EndpointAddress());
+        guard(Scope.JOIN, new EndpointGuards.EndpointUnused(), new EndpointReached());
     }
 
     @Override

@@ -174,4 +174,16 @@ public final class EtcdCheck extends HostCheck<EtcdCheck.Facts> {
                 ? "run kubeone-client apply, which compacts and defragments etcd"
                 : "run kubeone-client apply, which replaces the member that the alarm names; if it names none, run kubeone-client restore";
     }
+
+    /** Warns about an even number of etcd members, which tolerates no more failures than one member fewer. */
+    public static final class OddControlPlanes implements Guard {
+        @Override
+        public List<String> warnings(ClusterView view) {
+            var count = view.staying().controlPlanes().size();
+            return count % 2 == 1
+                    ? List.of()
+                    : List.of(count + " control planes tolerate no more failures than " + (count - 1)
+                            + "; use an odd number");
+        }
+    }
 }

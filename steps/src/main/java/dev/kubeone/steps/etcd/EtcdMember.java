@@ -20,16 +20,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Snapshot operations on the etcd member of one host. */
-public final class EtcdMember {
+public record EtcdMember(HostSession session) {
     private static final Duration TAKE = Duration.ofMinutes(10);
     private static final Duration READ = Duration.ofMinutes(30);
     private static final Duration SHORT = Duration.ofSeconds(20);
-
-    private final HostSession session;
-
-    public EtcdMember(HostSession session) {
-        this.session = session;
-    }
 
     /** A snapshot file on the host, as reported by etcdutl on that host. */
     public record Taken(long bytes, String sha256, String hash, long revision, long keys) {}
@@ -79,12 +73,10 @@ public final class EtcdMember {
         if (result.stderr().contains("kubeone: failed ")) {
             var failure = ScriptReport.failure(
                     "take a snapshot of etcd", session.address().name(), result);
-            throw new OperatorException(
-                    FailureKind.ETCD, failure.what(), session.address().name(), failure.why(), failure.next());
+            throw FailureKind.ETCD.error(failure.what(), session.address().name(), failure.why(), failure.next());
         }
         var lines = result.stderr().strip().lines().toList();
-        throw new OperatorException(
-                FailureKind.ETCD,
+        throw FailureKind.ETCD.error(
                 "take a snapshot of etcd",
                 session.address().name(),
                 lines.isEmpty() ? "exit code " + result.exitCode() : lines.get(lines.size() - 1),
@@ -106,8 +98,7 @@ public final class EtcdMember {
         try {
             return Json.MAPPER.readTree(json);
         } catch (JsonProcessingException e) {
-            throw new OperatorException(
-                    FailureKind.ETCD,
+            throw FailureKind.ETCD.error(
                     "verify the snapshot of etcd",
                     session.address().name(),
                     "the etcdutl output is not JSON",

@@ -6,21 +6,15 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.HostPhase;
-import dev.kubeone.steps.feature.OnHost;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** The manifest's {@code files}. */
 public final class CustomFiles extends Feature {
     public CustomFiles() {
         super("files", DriftKind.files, "the files that the manifest puts on hosts");
-    }
-
-    /** A file is removed last, when no component needs it for a rollback. */
-    @Override
-    public List<OnHost> onHosts() {
-        return List.of(
-                new OnHost(HostPhase.PREPARE, new WriteFiles()), new OnHost(HostPhase.MEMBER, new RemoveFiles()));
+        // A file is removed last, when no component needs it for a rollback.
+        add(HostPhase.PREPARE, new WriteFiles());
+        add(HostPhase.MEMBER, new RemoveFiles());
     }
 
     @Override

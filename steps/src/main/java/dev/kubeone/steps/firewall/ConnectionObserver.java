@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Tests the required connections between hosts before the cluster exists. Hosts that are not nodes yet listen briefly,
  * and the other hosts connect to them. This detects firewalls, security groups and wrong addresses.
  */
-public final class ConnectionObserver {
+public record ConnectionObserver(Hosts hosts) {
     private static final int API_SERVER = 6443;
     private static final List<Integer> ETCD = List.of(2379, 2380);
     private static final int KUBELET = 10250;
@@ -36,12 +36,6 @@ public final class ConnectionObserver {
 
     /** The error when no process is listening. */
     private static final String REFUSED = "Connection refused";
-
-    private final Hosts hosts;
-
-    public ConnectionObserver(Hosts hosts) {
-        this.hosts = hosts;
-    }
 
     /** Returns the closed ports. On a node, a refused connection only means that the process is not running. */
     public ClosedPorts observe(ConnectionsRequest request) {

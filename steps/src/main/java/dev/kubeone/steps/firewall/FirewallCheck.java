@@ -5,13 +5,14 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Firewalls, packet filter rules and listening ports. */
+@Uses("firewall/forwarding.sh")
 public final class FirewallCheck extends HostCheck<FirewallCheck.Facts> {
     public static final FirewallCheck FIREWALL = new FirewallCheck();
 
@@ -36,11 +37,6 @@ public final class FirewallCheck extends HostCheck<FirewallCheck.Facts> {
         super("firewall", "the firewall", Facts.class, 45);
         guard(Scope.INSTALL, new PortsOpen());
         guard(Scope.JOIN, new FreePorts());
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector().with("firewall/forwarding.sh");
     }
 
     @Override

@@ -3,12 +3,13 @@ package dev.kubeone.steps.hardening;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.check.HostCheck;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The file modes and ownership of a node, if the manifest enables hardening. */
+@Uses("kubelet/modes.sh")
 public final class HardeningCheck extends HostCheck<HardeningCheck.Facts> {
     public static final HardeningCheck HARDENING = new HardeningCheck();
 
@@ -20,11 +21,6 @@ public final class HardeningCheck extends HostCheck<HardeningCheck.Facts> {
 
     private HardeningCheck() {
         super("hardening", "file modes and ownership", Facts.class, 30);
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector().with("kubelet/modes.sh");
     }
 
     @Override

@@ -32,8 +32,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Checks a cluster over SSH and its API. It writes nothing, and relies on no record of an earlier run. */
-public final class HealthObserver {
+/**
+ * Checks a cluster over SSH and its API. It writes nothing, and relies on no record of an earlier run.
+ *
+ * @param clock decides whether a certificate has expired
+ */
+public record HealthObserver(Hosts hosts, ClusterApis apis, Clock clock) {
     static final Script SCRIPT =
             UpdatesCheck.withRebootReasons(MemberReport.printedBy(Script.file("health/host-health.sh")
                     .with(PrintedCertificate.FUNCTIONS)
@@ -44,21 +48,10 @@ public final class HealthObserver {
 
     private static final int MOST_AT_ONCE = 50;
 
-    private final Hosts hosts;
-    private final ClusterApis apis;
-    private final Clock clock;
-
     private record ApiReport(ApiFacts facts, List<Workload> workloads, Condition condition) {
         static ApiReport unknown(String reason) {
             return new ApiReport(ApiFacts.NONE, List.of(), Condition.unknown(reason));
         }
-    }
-
-    /** @param clock decides whether a certificate has expired */
-    public HealthObserver(Hosts hosts, ClusterApis apis, Clock clock) {
-        this.hosts = hosts;
-        this.apis = apis;
-        this.clock = clock;
     }
 
     public ClusterHealth observe(KubeOneCluster manifest) throws InterruptedException {

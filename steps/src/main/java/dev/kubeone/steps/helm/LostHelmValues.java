@@ -8,16 +8,12 @@ import dev.kubeone.steps.plan.Guard;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Blocks the upgrade of a Helm release that would discard values that another tool deployed. */
-public final class LostHelmValues implements Guard {
-
-    private final boolean upgrades;
-
-    /** @param upgrades whether the run upgrades the releases that differ */
-    public LostHelmValues(boolean upgrades) {
-        this.upgrades = upgrades;
-    }
-
+/**
+ * Blocks the upgrade of a Helm release that would discard values that another tool deployed.
+ *
+ * @param upgrades whether the run upgrades the releases that differ
+ */
+public record LostHelmValues(boolean upgrades) implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         return losing(view)

@@ -87,8 +87,7 @@ public final class ReleaseCharts {
             var why = SecretRef.SEALED_IN_TEXT
                     .matcher(String.valueOf(e.getMessage()))
                     .replaceAll("[secret]");
-            throw new OperatorException(
-                    FailureKind.MANIFEST,
+            throw FailureKind.MANIFEST.error(
                     "find the images of Helm release " + release.releaseName(),
                     "",
                     why,

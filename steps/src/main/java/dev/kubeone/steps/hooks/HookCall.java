@@ -70,18 +70,13 @@ public record HookCall(
             progress.line("kubeone: waiting for hook " + name + ": " + waiting.get());
             time.pause(Duration.between(time.now(), next));
             if (Thread.currentThread().isInterrupted()) {
-                throw new OperatorException(
-                        FailureKind.RUNTIME, "run hook " + name, "", "the wait was interrupted", "retry");
+                throw FailureKind.RUNTIME.error("run hook " + name, "", "the wait was interrupted", "retry");
             }
         }
     }
 
     OperatorException failed(String why, String next) {
-        return new OperatorException(
-                FailureKind.WAITING_FOR_DECISION,
-                "run " + point + " hook " + name,
-                "",
-                why,
-                next + ", then retry; or skip the step");
+        return FailureKind.WAITING_FOR_DECISION.error(
+                "run " + point + " hook " + name, "", why, next + ", then retry; or skip the step");
     }
 }

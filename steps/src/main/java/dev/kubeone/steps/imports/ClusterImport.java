@@ -24,18 +24,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Reads the cluster through the first control plane that responds. It changes nothing. */
-public final class ClusterImport {
+public record ClusterImport(Hosts hosts) {
     /** The entry of a report for which the API was unavailable. */
     static final String EXPIRED = "expired";
 
     private static final String WHAT = "read the cluster's settings";
     private static final Duration LIMIT = Duration.ofMinutes(3);
-
-    private final Hosts hosts;
-
-    public ClusterImport(Hosts hosts) {
-        this.hosts = hosts;
-    }
 
     /** @throws OperatorException if no control plane can be read */
     public Imported read(ImportRequest request) {
@@ -79,8 +73,7 @@ public final class ClusterImport {
         var command = new Command("import-database", script.text(), Map.of(), LIMIT);
         return StoredCluster.read(sink -> requireSuccess(session, session.stream(command, sink)))
                 .orElseThrow(
-                        () -> new OperatorException(
-                                FailureKind.COMMAND_FAILED,
+                        () -> FailureKind.COMMAND_FAILED.error(
                                 WHAT,
                                 session.address().name(),
                                 "the certificates have expired, and the objects in etcd's database are encrypted or damaged",
@@ -115,8 +108,7 @@ public final class ClusterImport {
             new ImportedFiles(request, files, additions).add(imported);
         } catch (IllegalArgumentException e) {
             // The parser's message could quote a secret.
-            throw new OperatorException(
-                    FailureKind.COMMAND_FAILED,
+            throw FailureKind.COMMAND_FAILED.error(
                     WHAT,
                     host.displayName(),
                     "a static pod manifest, the kubelet's configuration or one of kubeadm's ConfigMaps is not valid YAML",

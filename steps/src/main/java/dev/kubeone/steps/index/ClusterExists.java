@@ -1,7 +1,7 @@
 package dev.kubeone.steps.index;
 
 import dev.kubeone.model.plan.Blocker;
-import dev.kubeone.steps.pki.AdminCredentials;
+import dev.kubeone.steps.pki.PkiGuards;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import java.util.List;
@@ -11,7 +11,7 @@ public final class ClusterExists implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         var api = view.facts().api();
-        if (api.reachable() || !api.problem().isEmpty() || AdminCredentials.missing(view)) {
+        if (api.reachable() || !api.problem().isEmpty() || PkiGuards.AdminCredentials.missing(view)) {
             return List.of();
         }
         return List.of(view.controlPlanes().stream()

@@ -1,43 +1,54 @@
 package dev.kubeone.steps.index;
 
 import dev.kubeone.catalog.components.ComponentCatalog;
+import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.addons.ApplyAddons;
 import dev.kubeone.steps.addons.ApplyComponent;
 import dev.kubeone.steps.addons.RemoveComponents;
-import dev.kubeone.steps.balancer.BuiltInEndpoint;
-import dev.kubeone.steps.bundle.BundledImages;
-import dev.kubeone.steps.bundle.BundledPackages;
+import dev.kubeone.steps.balancer.BalancerFiles;
+import dev.kubeone.steps.balancer.ConfigureBalancer;
+import dev.kubeone.steps.bundle.HostStock;
+import dev.kubeone.steps.bundle.PushImages;
+import dev.kubeone.steps.bundle.PushPackages;
 import dev.kubeone.steps.cloud.PublishCredentials;
 import dev.kubeone.steps.controlplane.ApiServer;
-import dev.kubeone.steps.dns.DefaultAddons;
-import dev.kubeone.steps.encryption.SecretsEncryption;
+import dev.kubeone.steps.dns.RestoreAddons;
+import dev.kubeone.steps.encryption.DecryptSecrets;
+import dev.kubeone.steps.encryption.EncryptSecrets;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.HostPhase;
 import dev.kubeone.steps.feature.OnHost;
 import dev.kubeone.steps.files.CustomFiles;
-import dev.kubeone.steps.hardening.CisHardening;
+import dev.kubeone.steps.hardening.HardenHost;
 import dev.kubeone.steps.helm.ApplyHelmRelease;
 import dev.kubeone.steps.helm.UninstallHelmReleases;
-import dev.kubeone.steps.kubelet.FileRecord;
-import dev.kubeone.steps.kubelet.HostKubelet;
-import dev.kubeone.steps.kubelet.StaticFiles;
+import dev.kubeone.steps.kubeadm.KubeletSettings;
+import dev.kubeone.steps.kubelet.ConfigureKubelet;
+import dev.kubeone.steps.kubelet.RecordFiles;
+import dev.kubeone.steps.kubelet.RestoreFiles;
 import dev.kubeone.steps.machines.MachineDeployments;
 import dev.kubeone.steps.machines.PublishMachineCredentials;
-import dev.kubeone.steps.nodes.NodeMetadata;
+import dev.kubeone.steps.network.RenewPodRange;
+import dev.kubeone.steps.nodes.RegisterNode;
+import dev.kubeone.steps.nodes.SetNodeMetadata;
+import dev.kubeone.steps.os.InstallPrograms;
 import dev.kubeone.steps.os.OperatingSystem;
-import dev.kubeone.steps.os.RequiredTools;
 import dev.kubeone.steps.packages.KubernetesPackages;
 import dev.kubeone.steps.packages.PackageRepositories;
-import dev.kubeone.steps.pki.Certificates;
-import dev.kubeone.steps.pki.KubeletCertificates;
-import dev.kubeone.steps.pki.TrustedAuthorities;
+import dev.kubeone.steps.pki.ApproveServingCertificate;
+import dev.kubeone.steps.pki.PublishCertificates;
+import dev.kubeone.steps.pki.RenewCertificates;
+import dev.kubeone.steps.pki.RenewExpiredCertificates;
+import dev.kubeone.steps.pki.RenewKubeletCertificate;
+import dev.kubeone.steps.pki.TrustCertificates;
+import dev.kubeone.steps.pki.TrustedCertificates;
 import dev.kubeone.steps.runtime.ContainerdFeature;
 import dev.kubeone.steps.services.ConfigureKubeProxy;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Step;
 import dev.kubeone.steps.upkeep.ControlPlaneUpkeep;
-import dev.kubeone.steps.watchdog.ApiWatchdog;
+import dev.kubeone.steps.watchdog.ConfigureWatchdog;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -45,27 +56,84 @@ import java.util.stream.Stream;
 public final class FeatureIndex {
     private static final List<Feature> OWN = List.of(
             new OperatingSystem(),
-            new TrustedAuthorities(),
-            new BundledPackages(),
-            new RequiredTools(),
+            new Feature("trusted-authorities", DriftKind.os, "additional CAs that hosts and pods trust")
+                    .add(HostPhase.PREPARE, new TrustCertificates())
+                    .add(new PublishCertificates())
+                    .observe(TrustedCertificates.PATH),
+            new Feature("bundled-packages", DriftKind.repositories, "the packages of the bundle, on each host")
+                    .add(HostPhase.PREPARE, new PushPackages())
+                    .observe(HostStock.MARKER),
+
+            // After the proxy and the CAs, which the download needs.
+            new Feature("required-tools", DriftKind.os, "tools that minimal images lack, such as tar")
+                    .add(HostPhase.PREPARE, new InstallPrograms()),
             new PackageRepositories(),
-            new BuiltInEndpoint(),
-            new ApiWatchdog(),
+            new Feature(
+                            "built-in-endpoint",
+                            DriftKind.files,
+                            "keepalived and haproxy on the control planes, if there is a virtual IP")
+                    .add(HostPhase.PREPARE, new ConfigureBalancer())
+                    .observe(
+                            BalancerFiles.HAPROXY,
+                            BalancerFiles.KEEPALIVED,
+                            BalancerFiles.HAPROXY_UNIT,
+                            BalancerFiles.KEEPALIVED_UNIT),
+            new Feature(
+                            "api-watchdog",
+                            DriftKind.files,
+                            "a service that disconnects the clients of a failed API server")
+                    .add(HostPhase.PREPARE, new ConfigureWatchdog())
+                    .observe(ConfigureWatchdog.SCRIPT, ConfigureWatchdog.UNIT),
             new ControlPlaneUpkeep(),
             new ContainerdFeature(),
-            new BundledImages(),
+            new Feature("bundled-images", DriftKind.packages, "the images of the bundle, pinned on each host")
+                    .add(HostPhase.PREPARE, new PushImages()),
             new CustomFiles(),
             new KubernetesPackages(),
-            new HostKubelet(),
-            new KubeletCertificates(),
-            new StaticFiles(),
+            new Feature("kubelets", DriftKind.files, "per-host kubelet settings")
+                    .add(HostPhase.PREPARE, new ConfigureKubelet())
+                    .observe(KubeletSettings.DEFAULTS_PATH, KubeletSettings.PATH),
+            new Feature(
+                            "kubelet-certificates",
+                            DriftKind.certificates,
+                            "kubelet client and serving certificates signed by the cluster CA")
+                    // The client certificate is first, because the kubelet needs it to request a serving certificate.
+                    .add(HostPhase.MEMBER, new RenewKubeletCertificate(), new ApproveServingCertificate()),
+            new Feature(
+                            "static-files",
+                            DriftKind.files,
+                            "static pods, kubelet configuration, units and file modes as created by kubeadm and the packages")
+                    .add(HostPhase.RESTORE, new RestoreFiles()),
             new ApiServer(),
-            new Certificates(),
-            new SecretsEncryption(),
-            new CisHardening(),
-            new FileRecord(),
-            new NodeMetadata(),
-            new DefaultAddons(),
+            new Feature(
+                            "certificates",
+                            DriftKind.certificates,
+                            "control plane certificates, renewed before they expire and valid for all API endpoint names")
+                    .add(HostPhase.TRUST, new RenewExpiredCertificates())
+                    .add(HostPhase.CONTROL_PLANE, new RenewCertificates()),
+            new Feature("secrets-encryption", DriftKind.files, "Secrets encrypted in etcd")
+                    .add(HostPhase.BEFORE_CONTROL_PLANES, new DecryptSecrets())
+                    .add(HostPhase.AFTER_CONTROL_PLANES, new EncryptSecrets()),
+            new Feature(
+                            "cis-hardening",
+                            DriftKind.files,
+                            "the file modes and ownership of the CIS benchmark, if enabled")
+                    .add(HostPhase.MEMBER, new HardenHost()),
+            new Feature(
+                            "file-record",
+                            DriftKind.files,
+                            "a baseline of Kubernetes files, used to detect and revert changes")
+                    .add(HostPhase.MEMBER, new RecordFiles()),
+            new Feature(
+                            "node-metadata",
+                            DriftKind.labels,
+                            "Node objects with their labels, annotations and taints, and pods in their node's pod CIDR")
+                    .add(HostPhase.MEMBER, new RegisterNode(), new SetNodeMetadata(), new RenewPodRange()),
+            new Feature(
+                            RestoreAddons.NAME,
+                            DriftKind.addons,
+                            "CoreDNS, kube-proxy and the kubeadm ConfigMaps, restored if they are deleted")
+                    .add(HostPhase.MEMBER, new RestoreAddons()),
             Feature.ofAddons(
                     ConfigureKubeProxy.NAME,
                     "kube-proxy in the mode that the manifest specifies",

@@ -5,22 +5,18 @@ import dev.kubeone.steps.addons.UserDataPruned;
 import dev.kubeone.steps.bundle.BundleGuards;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.cloud.AwsNodeNames;
-import dev.kubeone.steps.endpoint.SameEndpoint;
+import dev.kubeone.steps.endpoint.EndpointGuards;
 import dev.kubeone.steps.etcd.data.EtcdVoters;
 import dev.kubeone.steps.helm.ChartsCanBeFetched;
 import dev.kubeone.steps.helm.LostHelmValues;
-import dev.kubeone.steps.nodes.MovedNodes;
+import dev.kubeone.steps.nodes.IdentityGuards;
 import dev.kubeone.steps.nodes.NodeIdentity;
-import dev.kubeone.steps.nodes.NotInAnotherCluster;
-import dev.kubeone.steps.nodes.SameNames;
-import dev.kubeone.steps.nodes.SameRole;
-import dev.kubeone.steps.nodes.UniqueIdentities;
 import dev.kubeone.steps.os.HostReachable;
 import dev.kubeone.steps.os.OsCheck;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.workloads.UnhealthyComponents;
+import dev.kubeone.steps.workloads.WorkloadGuards;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,10 +53,10 @@ public final class Guards {
                         allHostsObserved(),
                         Stream.of(
                                 OsCheck.OS.rootAccess(),
-                                new UniqueIdentities(),
-                                new NotInAnotherCluster(),
-                                new SameRole(),
-                                new SameEndpoint(),
+                                new IdentityGuards.UniqueIdentities(),
+                                new IdentityGuards.NotInAnotherCluster(),
+                                new IdentityGuards.SameRole(),
+                                new EndpointGuards.SameEndpoint(),
                                 new EtcdVoters(),
                                 HostGuard.of(
                                         "HostJoined",
@@ -85,22 +81,22 @@ public final class Guards {
             case CONFIGURE ->
                 Stream.of(
                         OsCheck.OS.rootAccess(),
-                        new UniqueIdentities(),
-                        new NotInAnotherCluster(),
-                        new SameRole(),
-                        new SameNames(),
-                        new MovedNodes(),
-                        new FilesTransferred(),
-                        new ReferencesResolve(),
+                        new IdentityGuards.UniqueIdentities(),
+                        new IdentityGuards.NotInAnotherCluster(),
+                        new IdentityGuards.SameRole(),
+                        new IdentityGuards.SameNames(),
+                        new IdentityGuards.MovedNodes(),
+                        new ManifestGuards.FilesTransferred(),
+                        new ManifestGuards.ReferencesResolve(),
                         new AddonsExist(),
                         new ChartsCanBeFetched(),
                         new UserDataPruned());
             case INSTALL ->
                 Stream.of(
-                        new UnhealthyComponents(),
+                        new WorkloadGuards.UnhealthyComponents(),
                         new NodeIdentity(),
                         new AwsNodeNames(),
-                        new UnsupportedFields(),
+                        new ManifestGuards.UnsupportedFields(),
                         new ObjectsAccepted(),
                         new LostHelmValues(true),
                         new EtcdVoters());

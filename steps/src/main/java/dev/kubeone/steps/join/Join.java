@@ -150,15 +150,13 @@ public final class Join {
                     return result.stdout().strip();
                 }
             } catch (HostException e) {
-                last = new OperatorException(
-                        FailureKind.HOST_UNREACHABLE, "read the cluster's CA", e.host(), e.getMessage(), e.next());
+                last = FailureKind.HOST_UNREACHABLE.error("read the cluster's CA", e.host(), e.getMessage(), e.next());
             }
         }
         if (last != null) {
             throw last;
         }
-        throw new OperatorException(
-                FailureKind.RUNTIME,
+        throw FailureKind.RUNTIME.error(
                 "read the cluster's CA",
                 "",
                 "not found on any control plane",

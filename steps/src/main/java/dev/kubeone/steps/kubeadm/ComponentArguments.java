@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The flags and mounts of the control plane components. Flags set in the manifest take precedence. */
-public final class ComponentArguments {
+public record ComponentArguments(KubeOneCluster manifest) {
     static final String NODE_RESTRICTION = "NodeRestriction";
 
     private static final int USUAL_NODE_MASK = 24;
@@ -34,12 +34,6 @@ public final class ComponentArguments {
 
     private static final Map<String, String> EXPERIMENTAL_CORRUPTION_CHECKS =
             Map.of("experimental-compact-hash-check-enabled", "true", "experimental-corrupt-check-time", "240m");
-
-    private final KubeOneCluster manifest;
-
-    public ComponentArguments(KubeOneCluster manifest) {
-        this.manifest = manifest;
-    }
 
     /** @param program such as "kube-scheduler" */
     public static PodSettings settings(KubeOneCluster manifest, String program) {

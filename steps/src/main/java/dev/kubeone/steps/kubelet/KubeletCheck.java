@@ -10,13 +10,14 @@ import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** The kubelet's state and extra configuration, and its static pods. */
+@Uses({"kubelet/kubelet-runs.sh", "kubelet/static-pods.sh", "join/earlier-node.sh"})
 public final class KubeletCheck extends HostCheck<KubeletCheck.Facts> {
     public static final KubeletCheck KUBELET = new KubeletCheck();
 
@@ -53,12 +54,7 @@ public final class KubeletCheck extends HostCheck<KubeletCheck.Facts> {
     private KubeletCheck() {
         super("kubelet", "the kubelet", Facts.class, 45);
         guard(Scope.CONFIGURE, HostGuard.of("StaticPodsOnce", this::duplicate));
-        guard(Scope.INSTALL, new KubeletFlags());
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector().with("kubelet/kubelet-runs.sh", "kubelet/static-pods.sh", "join/earlier-node.sh");
+        guard(Scope.INSTALL, new KubeletGuards.KubeletFlags());
     }
 
     @Override

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Blocks a run that would generate files from a manifest that lacks settings of the running cluster. */
-public final class LostSettings implements Guard {
+public record LostSettings(Extent extent) implements Guard {
     private static final String KEEP =
             "to keep them, run kubeone-client config import -m FILE and use its output as the manifest; ";
 
@@ -38,12 +38,6 @@ public final class LostSettings implements Guard {
         /** The files that differ from the manifest. Manual changes are drift. */
         DIFFERING,
         EVERYTHING
-    }
-
-    private final Extent extent;
-
-    public LostSettings(Extent extent) {
-        this.extent = extent;
     }
 
     @Override

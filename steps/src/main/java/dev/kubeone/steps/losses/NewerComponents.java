@@ -14,18 +14,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Blocks a run that would replace a component of an adopted cluster with an older version. */
-public final class NewerComponents implements Guard {
+/**
+ * Blocks a run that would replace a component of an adopted cluster with an older version.
+ *
+ * @param deploys whether the run changes components; otherwise the guard only warns
+ */
+public record NewerComponents(boolean deploys) implements Guard {
     /** The sidecars of storage drivers have versions of their own in each driver. */
     private static final Pattern SIDECARS =
             Pattern.compile("csi-(attacher|provisioner|resizer|snapshotter|node-driver-registrar)|livenessprobe");
-
-    private final boolean deploys;
-
-    /** @param deploys whether the run changes components; otherwise the guard only warns */
-    public NewerComponents(boolean deploys) {
-        this.deploys = deploys;
-    }
 
     @Override
     public List<Blocker> blockers(ClusterView view) {

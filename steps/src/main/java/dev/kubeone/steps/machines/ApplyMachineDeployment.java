@@ -113,8 +113,7 @@ public final class ApplyMachineDeployment implements ClusterStep<ApplyMachineDep
     }
 
     private static OperatorException withoutClusterApi(String name) {
-        return new OperatorException(
-                FailureKind.WAITING_FOR_DECISION,
+        return FailureKind.WAITING_FOR_DECISION.error(
                 "apply MachineDeployment " + name,
                 name,
                 "the Cluster API MachineDeployment CRD is not installed",

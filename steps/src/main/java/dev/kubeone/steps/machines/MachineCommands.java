@@ -10,13 +10,7 @@ import dev.kubeone.steps.kubernetes.machines.MachineDeployment;
 import dev.kubeone.steps.kubernetes.machines.Machines;
 
 /** Runs user commands on MachineDeployments, independently of the manifest. */
-public final class MachineCommands {
-    private final Machines machines;
-
-    public MachineCommands(Machines machines) {
-        this.machines = machines;
-    }
-
+public record MachineCommands(Machines machines) {
     /**
      * Applies the requested change and returns the current state.
      *
@@ -33,8 +27,7 @@ public final class MachineCommands {
             case RESUME -> machines.pause(name, false);
         };
         if (!there) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "change MachineDeployment " + name,
                     "",
                     "it does not exist in the cluster",

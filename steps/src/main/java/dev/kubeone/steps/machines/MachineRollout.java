@@ -6,15 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Computes the rollout progress of a MachineDeployment. Has no side effects. */
-public final class MachineRollout {
-    private final MachineDeployment deployment;
-    private final Hints hints;
-
-    public MachineRollout(MachineDeployment deployment, Hints hints) {
-        this.deployment = deployment;
-        this.hints = hints;
-    }
-
+public record MachineRollout(MachineDeployment deployment, Hints hints) {
     /**
      * Returns a status such as "3 of 5 machines at v1.34.4, waiting for machine X: …", or empty if the rollout is
      * complete.

@@ -11,20 +11,15 @@ import java.util.stream.Stream;
 /**
  * Redacts the differences of a MachineDeployment. Provider settings may be secret, so a value is shown only if the
  * manifest has it in plain text.
+ *
+ * @param wanted the object with unresolved references
  */
-final class RedactedDifferences {
+record RedactedDifferences(KubeObject wanted) {
     private static final String PROVIDER = "spec.template.spec.providerSpec";
     private static final String HIDDEN = "[not shown]";
 
     /** Limits the size of facts in workflow histories and keeps the list readable. */
     private static final int MOST = 20;
-
-    private final KubeObject wanted;
-
-    /** @param wanted the object with unresolved references */
-    RedactedDifferences(KubeObject wanted) {
-        this.wanted = wanted;
-    }
 
     List<Difference> of(List<Difference> all) {
         var shown = all.stream().limit(MOST).map(this::shown).toList();

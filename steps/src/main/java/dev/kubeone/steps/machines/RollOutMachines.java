@@ -117,11 +117,7 @@ public final class RollOutMachines implements ClusterStep<RollOutMachines.Inputs
     }
 
     private static OperatorException stands(String name, StalledRollout stuck) {
-        return new OperatorException(
-                FailureKind.WAITING_FOR_DECISION,
-                "roll out machines of " + name,
-                name,
-                stuck.why(),
-                stuck.next() + "; or skip the step");
+        return FailureKind.WAITING_FOR_DECISION.error(
+                "roll out machines of " + name, name, stuck.why(), stuck.next() + "; or skip the step");
     }
 }

@@ -12,8 +12,10 @@ import java.util.stream.Stream;
 /**
  * Finds machines that are stuck in provisioning or deletion, with a separate timeout for each cause. Has no side
  * effects.
+ *
+ * @param began the start of the wait; no timer starts earlier, so a retry has the full timeout
  */
-public final class StuckMachines {
+public record StuckMachines(MachineDeployment deployment, Hints hints, Instant began, Instant now) {
     /** The controller clears an error if its next attempt succeeds. */
     private static final Duration ERROR = Duration.ofSeconds(30);
 
@@ -24,19 +26,6 @@ public final class StuckMachines {
 
     private static final Duration READY = Duration.ofMinutes(10);
     private static final Duration GONE = Duration.ofMinutes(30);
-
-    private final MachineDeployment deployment;
-    private final Hints hints;
-    private final Instant began;
-    private final Instant now;
-
-    /** @param began the start of the wait; no timer starts earlier, so a retry has the full timeout */
-    public StuckMachines(MachineDeployment deployment, Hints hints, Instant began, Instant now) {
-        this.deployment = deployment;
-        this.hints = hints;
-        this.began = began;
-        this.now = now;
-    }
 
     /** Returns the first problem. Errors reported on a machine take precedence over inferred ones. */
     public Optional<StalledRollout> find() {

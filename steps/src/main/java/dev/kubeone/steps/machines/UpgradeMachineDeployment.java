@@ -1,7 +1,6 @@
 package dev.kubeone.steps.machines;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
@@ -55,12 +54,8 @@ public final class UpgradeMachineDeployment implements ClusterStep<UpgradeMachin
                     .anyMatch(each ->
                             each.name().equals(name) && each.wanted().kubelet().equals(inputs.kubelet()));
             if (!current && !api.machines().setKubelet(name, inputs.kubelet())) {
-                throw new OperatorException(
-                        FailureKind.WAITING_FOR_DECISION,
-                        "upgrade MachineDeployment " + name,
-                        name,
-                        "it was deleted during the run",
-                        "skip the step");
+                throw FailureKind.WAITING_FOR_DECISION.error(
+                        "upgrade MachineDeployment " + name, name, "it was deleted during the run", "skip the step");
             }
             return new StepResult(!current, current ? "up to date" : "set to v" + inputs.kubelet(), 0);
         }

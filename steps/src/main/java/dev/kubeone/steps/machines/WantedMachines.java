@@ -53,12 +53,8 @@ public final class WantedMachines {
     public static OperatorException withoutSecrets(OperatorException e, KubeObject wanted, Secrets secrets) {
         var values = SecretsInValues.secrets(wanted.json(), Place.VALUE, secrets);
         var failure = e.failure();
-        return new OperatorException(
-                failure.kind(),
-                failure.what(),
-                failure.where(),
-                Redactor.of(values).redact(failure.why()),
-                failure.next());
+        return failure.kind()
+                .error(failure.what(), failure.where(), Redactor.of(values).redact(failure.why()), failure.next());
     }
 
     /** Returns a keyed digest of the object with its values resolved, or empty if it has no references. */

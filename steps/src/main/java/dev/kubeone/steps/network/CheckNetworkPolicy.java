@@ -127,7 +127,7 @@ public final class CheckNetworkPolicy implements HostStep<CheckNetworkPolicy.Inp
     }
 
     private OperatorException failure(Inputs inputs, String why) {
-        return new OperatorException(FailureKind.RUNTIME, title(), inputs.node(), why, "fix the cause, then retry");
+        return FailureKind.RUNTIME.error(title(), inputs.node(), why, "fix the cause, then retry");
     }
 
     /** "node=address" of a CoreDNS pod, on another node if there is one. */

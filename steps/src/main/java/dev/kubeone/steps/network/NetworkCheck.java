@@ -14,7 +14,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Fault;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The state of the pod network on a node, and conflicts with it on other hosts. */
+@Uses({"check/curl.sh", "pki/certificates.sh", "network/pod-range.sh", "join/earlier-node.sh"})
 public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
     public static final NetworkCheck NETWORK = new NetworkCheck();
 
@@ -81,18 +82,12 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
 
     private NetworkCheck() {
         super("network", "the pod network", Facts.class, 30);
-        guard(Scope.CONFIGURE, new SamePodNetwork(), new SameSubnets());
+        guard(Scope.CONFIGURE, new NetworkGuards.SamePodNetwork(), new NetworkGuards.SameSubnets());
         guard(
                 Scope.JOIN,
                 new BareHostGuard("RoutesApart", this::routes),
                 new BareHostGuard("NeighboursApart", this::neighbours),
                 new BareHostGuard("IPv6On", this::ipv6));
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector()
-                .with("check/curl.sh", "pki/certificates.sh", "network/pod-range.sh", "join/earlier-node.sh");
     }
 
     @Override

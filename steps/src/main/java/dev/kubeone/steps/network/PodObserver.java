@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * Tests the cluster end to end: a new pod starts on each node and reaches the API, DNS, pods on other nodes and a new
  * Service. This detects a node that is Ready but unusable, whatever the cause. See decision 27.
  */
-public final class PodObserver {
+public record PodObserver(Hosts hosts) {
     private static final String SYSTEM = "kube-system";
     private static final String SCRIPT = Script.file("network/pod.sh")
             .with("firewall/forwarding.sh", "network/in-pod.sh")
@@ -46,12 +46,6 @@ public final class PodObserver {
     private static final int MOST_AT_ONCE = 100;
     /** Limits the size of the facts, which are stored in histories. */
     private static final int MOST = 20;
-
-    private final Hosts hosts;
-
-    public PodObserver(Hosts hosts) {
-        this.hosts = hosts;
-    }
 
     /** A failure of the probe pod on a node. */
     private record Fault(String node, String why, String next) {}

@@ -9,15 +9,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks that every host in the manifest is a node, and that every control plane node is in the manifest. */
-public final class HostsAreNodes implements Guard {
-    private final boolean joins;
-
-    /** @param joins whether the same run joins the hosts that are not nodes yet */
-    public HostsAreNodes(boolean joins) {
-        this.joins = joins;
-    }
-
+/**
+ * Checks that every host in the manifest is a node, and that every control plane node is in the manifest.
+ *
+ * @param joins whether the same run joins the hosts that are not nodes yet
+ */
+public record HostsAreNodes(boolean joins) implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         if (!view.facts().api().reachable()) {

@@ -8,15 +8,12 @@ import dev.kubeone.steps.plan.HostView;
 import java.util.HashMap;
 import java.util.List;
 
-/** Applies the {@link HostSelection} of a request, and refuses one that is mistyped. */
-public final class SelectedHosts implements Guard {
-    private final boolean onlyWorkers;
-
-    /** @param onlyWorkers whether the run changes every control plane, regardless of the selection */
-    public SelectedHosts(boolean onlyWorkers) {
-        this.onlyWorkers = onlyWorkers;
-    }
-
+/**
+ * Applies the {@link HostSelection} of a request, and refuses one that is mistyped.
+ *
+ * @param onlyWorkers whether the run changes every control plane, regardless of the selection
+ */
+public record SelectedHosts(boolean onlyWorkers) implements Guard {
     /** The labels of the Node count, and those in the manifest that it does not have yet. */
     public static boolean includes(ClusterView view, HostView host) {
         var labels = new HashMap<>(host.config().labels());

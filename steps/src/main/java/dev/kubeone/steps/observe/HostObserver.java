@@ -41,8 +41,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Observes a host with one SSH command, in which the collectors of all checks run in parallel. */
-public final class HostObserver {
+/**
+ * Observes a host with one SSH command, in which the collectors of all checks run in parallel.
+ *
+ * @param clock the reference for measuring the clock skew of hosts
+ */
+public record HostObserver(Hosts hosts, OsCatalog catalog, Clock clock) {
     /** The script enforces the collectors' limits. This one only covers a host that stops responding. */
     private static final Duration LIMIT = Duration.ofSeconds(250);
 
@@ -64,19 +68,8 @@ public final class HostObserver {
     /** A diagnosis delays the step that it is for. */
     private static final Duration DIAGNOSIS_LIMIT = Duration.ofSeconds(50);
 
-    private final Hosts hosts;
-    private final OsCatalog catalog;
-    private final Clock clock;
-
     public HostObserver(Hosts hosts, OsCatalog catalog) {
         this(hosts, catalog, Clock.systemUTC());
-    }
-
-    /** @param clock the reference for measuring the clock skew of hosts */
-    public HostObserver(Hosts hosts, OsCatalog catalog, Clock clock) {
-        this.clock = clock;
-        this.hosts = hosts;
-        this.catalog = catalog;
     }
 
     /** Runs the invocations in parallel. */

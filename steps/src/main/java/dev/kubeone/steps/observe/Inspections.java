@@ -2,7 +2,7 @@ package dev.kubeone.steps.observe;
 
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.bundle.BundleReader;
-import dev.kubeone.steps.dns.DnsCacheAllowed;
+import dev.kubeone.steps.dns.DnsCacheGuards;
 import dev.kubeone.steps.dns.EgressPolicies;
 import dev.kubeone.steps.etcd.data.MemberDataReader;
 import dev.kubeone.steps.hosts.HostAddresses;
@@ -32,7 +32,8 @@ public final class Inspections {
                 || kind.repairsDrift()
                 || (kind.needs(RunKind.Facts.BACKUP) && !Planner.isComplete(kind, view));
         var stocked = installs ? new BundleReader(services.hosts()).addedTo(view) : view;
-        var addsDnsCache = (kind.appliesManifest() || kind.repairsDrift()) && DnsCacheAllowed.concerns(view);
+        var addsDnsCache =
+                (kind.appliesManifest() || kind.repairsDrift()) && DnsCacheGuards.DnsCacheAllowed.concerns(view);
         return ofKind(kind, addsDnsCache ? withPolicies(stocked, services) : stocked, services);
     }
 

@@ -28,18 +28,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Collects the facts that determine whether a running cluster can be changed safely. */
-public final class SafetyObserver {
+public record SafetyObserver(Hosts hosts) {
     /** More than the sum of the limits of the script's probes. */
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** Limits the size of the facts, which are stored in histories. */
     private static final int MOST = 500;
-
-    private final Hosts hosts;
-
-    SafetyObserver(Hosts hosts) {
-        this.hosts = hosts;
-    }
 
     /** @param controlPlanes the control planes that have the cluster's credentials */
     public SafetyFacts observe(

@@ -66,16 +66,16 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
         guard(
                 Scope.INSTALL,
                 HostGuard.of("ClockSkew", (view, host) -> skew(host.facts())),
-                new CgroupVersion(),
-                HostGuard.of("ProcessorFeatures", ProcessorFeatures::missing),
-                new NamedOperatingSystem());
+                new OsGuards.CgroupVersion(),
+                HostGuard.of("ProcessorFeatures", OsGuards.ProcessorFeatures::missing),
+                new OsGuards.NamedOperatingSystem());
         guard(
                 Scope.JOIN,
-                new EnoughResources(),
+                new OsGuards.EnoughResources(),
                 new BareHostGuard("KernelModules", this::modules),
-                new KernelVersion(),
+                new OsGuards.KernelVersion(),
                 HostGuard.of("RequiredPrograms", (view, host) -> HostPrograms.unobtainable(host)),
-                new UntestedSystem());
+                new OsGuards.UntestedSystem());
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
                 "PROGRAMS",
                 HostPrograms.ofAllFamilies().collect(Collectors.joining(" ")),
                 "CPU_FLAGS",
-                ProcessorFeatures.ofAllComponents(),
+                OsGuards.ProcessorFeatures.ofAllComponents(),
                 "MODULES",
                 String.join(" ", HostFiles.WANTED_MODULES),
                 "SYSCTLS",

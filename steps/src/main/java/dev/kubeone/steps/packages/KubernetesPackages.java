@@ -5,8 +5,6 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.HostPhase;
-import dev.kubeone.steps.feature.OnHost;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** The Kubernetes binaries on a host. */
@@ -16,14 +14,8 @@ public final class KubernetesPackages extends Feature {
                 "kubernetes-programs",
                 DriftKind.packages,
                 "kubelet, kubeadm and kubectl at the desired version, and the images that a node needs to start");
-    }
-
-    @Override
-    public List<OnHost> onHosts() {
-        return List.of(
-                new OnHost(HostPhase.PREPARE, new InstallKubernetes()),
-                new OnHost(HostPhase.PREPARE, new PullImages()),
-                new OnHost(HostPhase.RESTORE, new RestorePackages()));
+        add(HostPhase.PREPARE, new InstallKubernetes(), new PullImages());
+        add(HostPhase.RESTORE, new RestorePackages());
     }
 
     @Override

@@ -5,19 +5,13 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.HostPhase;
-import dev.kubeone.steps.feature.OnHost;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** The package repositories for Kubernetes and containerd. */
 public final class PackageRepositories extends Feature {
     public PackageRepositories() {
         super("package-repositories", DriftKind.repositories, "package repositories for Kubernetes and containerd");
-    }
-
-    @Override
-    public List<OnHost> onHosts() {
-        return List.of(new OnHost(HostPhase.PREPARE, new ConfigureRepositories()));
+        add(HostPhase.PREPARE, new ConfigureRepositories());
     }
 
     @Override

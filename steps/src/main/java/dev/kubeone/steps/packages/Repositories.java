@@ -13,15 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Package repositories of a host, and the URLs a host must reach. */
-public final class Repositories {
-    private final KubeOneCluster manifest;
-    private final HostView host;
-
-    public Repositories(KubeOneCluster manifest, HostView host) {
-        this.manifest = manifest;
-        this.host = host;
-    }
-
+public record Repositories(KubeOneCluster manifest, HostView host) {
     /** Returns the flat repository of the desired minor version, or "" if no packages are downloaded. */
     public String kubernetes() {
         if (host.method(manifest.packageSources()) == PackageSources.Method.binaries

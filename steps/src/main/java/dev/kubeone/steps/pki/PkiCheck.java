@@ -8,13 +8,14 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** The host's keys and certificates, read from their files. */
+@Uses({"pki/certificates.sh", "kubelet/static-pods.sh"})
 public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
     public static final PkiCheck PKI = new PkiCheck();
 
@@ -45,15 +46,10 @@ public final class PkiCheck extends HostCheck<PkiCheck.Facts> {
         super("pki", "certificates", Facts.class, 30);
         guard(
                 Scope.CONFIGURE,
-                new AdminCredentials(),
+                new PkiGuards.AdminCredentials(),
                 HostGuard.of(
                         "AuthorityKeys", (view, host) -> missingKey(view, host).or(() -> externalCa(view, host))),
-                new RotationPending());
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector().with("pki/certificates.sh", "kubelet/static-pods.sh");
+                new PkiGuards.RotationPending());
     }
 
     @Override

@@ -19,9 +19,9 @@ import dev.kubeone.steps.record.ClusterLocked;
 import dev.kubeone.steps.record.SameCluster;
 import dev.kubeone.steps.record.Standing;
 import dev.kubeone.steps.record.SupersededManifest;
-import dev.kubeone.steps.versions.UpgradeFirst;
+import dev.kubeone.steps.versions.VersionGuards;
 import dev.kubeone.steps.workloads.GatesBetweenDrains;
-import dev.kubeone.steps.workloads.UnhealthyComponents;
+import dev.kubeone.steps.workloads.WorkloadGuards;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +99,7 @@ public final class Planner {
                         .orElse(null))
                 .build();
         // Symptoms contain restart counts and container names, which would change the hash before approval.
-        var symptoms = new UnhealthyComponents().warnings(view);
+        var symptoms = new WorkloadGuards.UnhealthyComponents().warnings(view);
         var lasting = warnings.stream()
                 .filter(text -> !symptoms.contains(text) && !notes.contains(text))
                 .toList();
@@ -130,7 +130,7 @@ public final class Planner {
         if (Ownership.isForeign(view) && !operation.acceptsForeignCluster(view)) {
             return List.of(new Ownership());
         }
-        var upgradeFirst = new UpgradeFirst();
+        var upgradeFirst = new VersionGuards.UpgradeFirst();
         if (!upgradeFirst.blockers(view).isEmpty() && !operation.acceptsOldRelease(view)) {
             return List.of(upgradeFirst);
         }

@@ -107,8 +107,7 @@ public final class Steps {
     public static Step<?> named(String name) {
         var step = BY_NAME.get(name);
         if (step == null) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "run step " + name,
                     "",
                     "the step is unknown to this worker because the plan was created by a different version",

@@ -26,14 +26,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and replaces the marks of one cluster on hosts. */
-public final class MarkFiles {
+public record MarkFiles(Function<HostConfig, HostSession> sessions, String cluster) {
     private static final String WHAT = "read or write the cluster's record and lock";
     private static final String SCRIPT = Script.file("record/marks.sh").withoutPrelude();
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int MOST_AT_ONCE = 50;
-
-    private final Function<HostConfig, HostSession> sessions;
-    private final String cluster;
 
     /**
      * The result on one host.
@@ -44,11 +41,6 @@ public final class MarkFiles {
             HostConfig host,
             Optional<Marks> marks,
             @Nullable Failure problem) {}
-
-    public MarkFiles(Function<HostConfig, HostSession> sessions, String cluster) {
-        this.sessions = sessions;
-        this.cluster = cluster;
-    }
 
     public static MarkFiles on(Hosts hosts, String cluster) {
         return new MarkFiles(host -> hosts.session(HostAddresses.of(host)), cluster);
@@ -145,7 +137,7 @@ public final class MarkFiles {
             return Parallel.map(MOST_AT_ONCE, hosts, work);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(FailureKind.RUNTIME, WHAT, "", "the worker is stopping", "retry", e);
+            throw FailureKind.RUNTIME.error(WHAT, "", "the worker is stopping", "retry", e);
         }
     }
 }

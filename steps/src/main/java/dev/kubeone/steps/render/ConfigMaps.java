@@ -9,11 +9,6 @@ import java.util.TreeMap;
 public final class ConfigMaps {
     private ConfigMaps() {}
 
-    /** Returns a ConfigMap with a single entry. */
-    public static KubeObject inKubeSystem(String name, String key, String text) {
-        return inKubeSystem(name, Map.of(key, text));
-    }
-
     public static KubeObject inKubeSystem(String name, Map<String, String> data) {
         return Manifests.object(new TreeMap<>(Map.of(
                 "apiVersion",

@@ -6,7 +6,7 @@ import static dev.kubeone.steps.network.NetworkCheck.NETWORK;
 import dev.kubeone.model.facts.ApiFacts.NodeFacts;
 import dev.kubeone.steps.etcd.EtcdCheck.Member;
 import dev.kubeone.steps.etcd.EtcdCluster;
-import dev.kubeone.steps.nodes.SameRole;
+import dev.kubeone.steps.nodes.IdentityGuards;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import java.util.List;
@@ -40,7 +40,7 @@ final class Diagnosis {
                 .map(old -> "its address changed from " + old + " to "
                         + host.config().privateAddress())
                 .map(why -> new Defect(host, why, member, false));
-        if (SameRole.controlPlane(host)) {
+        if (IdentityGuards.SameRole.controlPlane(host)) {
             return etcd.filter(any -> host.controlPlane())
                     .flatMap(cluster -> moved.or(() -> ofMember(cluster, host, member)));
         }

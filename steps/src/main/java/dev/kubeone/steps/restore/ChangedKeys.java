@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.json.Json;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.snapshots.SnapshotObjects;
@@ -76,8 +75,7 @@ final class ChangedKeys {
         try {
             return Json.MAPPER.readTree(json);
         } catch (JsonProcessingException e) {
-            throw new OperatorException(
-                    FailureKind.ETCD, HostValues.WHAT, "", "etcd's response is not JSON", Problem.RETRY);
+            throw FailureKind.ETCD.error(HostValues.WHAT, "", "etcd's response is not JSON", Problem.RETRY);
         }
     }
 }

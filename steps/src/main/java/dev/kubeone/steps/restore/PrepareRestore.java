@@ -118,8 +118,7 @@ public final class PrepareRestore implements ScriptStep<PrepareRestore.Inputs> {
         return context.input().controlPlanes().stream()
                 .flatMap(host -> HostValues.keys(context.session(host)).file(name).stream())
                 .findFirst()
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.WAITING_FOR_DECISION,
+                .orElseThrow(() -> FailureKind.WAITING_FOR_DECISION.error(
                         "read the snapshot's encryption key",
                         "",
                         "no control plane has /etc/kubernetes/pki/kubeone/" + name + " anymore",

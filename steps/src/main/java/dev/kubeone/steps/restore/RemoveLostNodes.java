@@ -63,12 +63,8 @@ public final class RemoveLostNodes implements ScriptStep<RemoveLostNodes.Inputs>
             }
         });
         return objects
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.WAITING_FOR_DECISION,
-                        title(),
-                        host,
-                        "the snapshot's format is unknown",
-                        "cancel this run and start it again"))
+                .orElseThrow(() -> FailureKind.WAITING_FOR_DECISION.error(
+                        title(), host, "the snapshot's format is unknown", "cancel this run and start it again"))
                 .nodes()
                 .stream()
                 .filter(node -> !node.maybeMachine() && !inputs.surviving().contains(node.name()))

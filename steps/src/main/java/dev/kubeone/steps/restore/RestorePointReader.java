@@ -31,16 +31,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads and checks the requested backup before a restore is planned. */
-public final class RestorePointReader {
-
-    private final Hosts hosts;
-    private final BackupStore store;
-
-    public RestorePointReader(Hosts hosts, BackupStore store) {
-        this.hosts = hosts;
-        this.store = store;
-    }
-
+public record RestorePointReader(Hosts hosts, BackupStore store) {
     /** @throws OperatorException if the backup does not exist, cannot be decrypted or is damaged */
     public RestorePoint read(ClusterView view) {
         var options = view.options(RunKind.RestoreOptions.class);

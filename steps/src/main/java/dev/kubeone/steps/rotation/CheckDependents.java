@@ -1,7 +1,6 @@
 package dev.kubeone.steps.rotation;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
@@ -59,8 +58,7 @@ public final class CheckDependents implements Step<CheckDependents.Inputs> {
                             false)
                     .problem();
             if (problem.isPresent() && !inputs.forced()) {
-                throw new OperatorException(
-                        FailureKind.WAITING_FOR_DECISION,
+                throw FailureKind.WAITING_FOR_DECISION.error(
                         "continue the rotation",
                         "",
                         problem.get().why(),

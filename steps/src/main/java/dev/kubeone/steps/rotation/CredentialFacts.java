@@ -2,7 +2,6 @@ package dev.kubeone.steps.rotation;
 
 import dev.kubeone.hosts.HostSession;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Instant;
@@ -47,8 +46,7 @@ record CredentialFacts(Instant published, Instant now, String tokenKey, List<Str
         return values.getOrDefault(name, List.of()).stream()
                 .filter(value -> !value.isEmpty())
                 .findFirst()
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.COMMAND_FAILED,
+                .orElseThrow(() -> FailureKind.COMMAND_FAILED.error(
                         WHAT,
                         "",
                         "the first control plane did not report " + name,

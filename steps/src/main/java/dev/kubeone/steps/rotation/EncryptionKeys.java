@@ -86,8 +86,7 @@ final class EncryptionKeys {
     }
 
     private static OperatorException unsupported(String why) {
-        return new OperatorException(
-                FailureKind.WAITING_FOR_DECISION,
+        return FailureKind.WAITING_FOR_DECISION.error(
                 "generate an encryption key",
                 "",
                 Encryption.PATH + " " + why,

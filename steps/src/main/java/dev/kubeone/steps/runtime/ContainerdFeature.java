@@ -5,19 +5,13 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.HostPhase;
-import dev.kubeone.steps.feature.OnHost;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** The container runtime. */
 public final class ContainerdFeature extends Feature {
     public ContainerdFeature() {
         super("containerd", DriftKind.containerd, "containerd, its configuration and its registries");
-    }
-
-    @Override
-    public List<OnHost> onHosts() {
-        return List.of(new OnHost(HostPhase.PREPARE, new InstallContainerd()));
+        add(HostPhase.PREPARE, new InstallContainerd());
     }
 
     @Override

@@ -28,8 +28,8 @@ public final class RuntimeCheck extends HostCheck<RuntimeCheck.Facts> {
 
     private RuntimeCheck() {
         super("runtime", "containerd", Facts.class, 45);
-        guard(Scope.CONFIGURE, new ContainerdSettings());
-        guard(Scope.INSTALL, new OtherContainerRuntimes());
+        guard(Scope.CONFIGURE, new RuntimeGuards.ContainerdSettings());
+        guard(Scope.INSTALL, new RuntimeGuards.OtherContainerRuntimes());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.scripts;
 
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,5 +93,11 @@ public record Script(List<String> functions, List<String> files) {
 
     private static List<String> joined(List<String> some, List<String> others) {
         return Stream.concat(some.stream(), others.stream()).toList();
+    }
+
+    /** Adds the functions that a step or check {@link Uses}. */
+    public Script withThoseOf(Class<?> owner) {
+        var uses = owner.getAnnotation(Uses.class);
+        return uses == null ? this : with(uses.value());
     }
 }

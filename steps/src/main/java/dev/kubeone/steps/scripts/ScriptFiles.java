@@ -1,8 +1,6 @@
 package dev.kubeone.steps.scripts;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.kubeone.catalog.resources.Resource;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,13 +30,7 @@ public final class ScriptFiles {
     }
 
     private static Optional<String> load(String path) {
-        try (var resource = ScriptFiles.class.getResourceAsStream(path)) {
-            return resource == null
-                    ? Optional.empty()
-                    : Optional.of(withoutHeader(new String(resource.readAllBytes(), StandardCharsets.UTF_8)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(path, e);
-        }
+        return new Resource(ScriptFiles.class, path).find().map(ScriptFiles::withoutHeader);
     }
 
     /** Strips the leading comments, which are not needed in the job records on hosts. */

@@ -32,8 +32,7 @@ public final class CloudConfig {
                         .filter(own -> renamed(own, name))
                         .map(credentials::get)
                         .findFirst())
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.CREDENTIALS,
+                .orElseThrow(() -> FailureKind.CREDENTIALS.error(
                         "render the cloud provider configuration",
                         "",
                         "it references .Credentials." + name + ", which is not set",

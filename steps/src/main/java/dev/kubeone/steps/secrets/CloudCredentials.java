@@ -88,12 +88,12 @@ public final class CloudCredentials {
     /** API errors may quote the request. */
     public static OperatorException withoutValues(OperatorException e) {
         var failure = e.failure();
-        return new OperatorException(
-                failure.kind(),
-                "write the cloud provider credentials",
-                failure.where(),
-                "the API server did not accept the Secrets in kube-system",
-                "check that it is available and that its admission plugins allow writing Secrets, then retry");
+        return failure.kind()
+                .error(
+                        "write the cloud provider credentials",
+                        failure.where(),
+                        "the API server did not accept the Secrets in kube-system",
+                        "check that it is available and that its admission plugins allow writing Secrets, then retry");
     }
 
     /** Resolves a reference to credentials by name. An empty reference yields none. */
@@ -106,8 +106,7 @@ public final class CloudCredentials {
                     secrets.resolve(reference).reveal(), new TypeReference<TreeMap<String, String>>() {});
         } catch (JsonProcessingException unreadable) {
             // The exception message would quote the secret.
-            throw new OperatorException(
-                    FailureKind.CREDENTIALS,
+            throw FailureKind.CREDENTIALS.error(
                     "read the cloud provider credentials",
                     "",
                     "the sealed value has an unexpected format",

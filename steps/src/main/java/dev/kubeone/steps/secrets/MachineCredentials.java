@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.model.content.UserContent;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.ContainerdRegistry;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -82,8 +81,7 @@ public final class MachineCredentials {
             return texts;
         } catch (JsonProcessingException unreadable) {
             // The exception message would quote the secret.
-            throw new OperatorException(
-                    FailureKind.CREDENTIALS,
+            throw FailureKind.CREDENTIALS.error(
                     "read the machine-controller credentials",
                     "",
                     "the sealed value has an unexpected format",

@@ -87,8 +87,7 @@ public final class ResolvedReferences {
 
     /** The failure of a step whose references no longer have the values that it was planned with. */
     public static OperatorException changed(String step) {
-        return new OperatorException(
-                FailureKind.MANIFEST,
+        return FailureKind.MANIFEST.error(
                 step,
                 "",
                 "the value of an env: or file: reference, or the worker build, changed after planning",
@@ -123,8 +122,7 @@ public final class ResolvedReferences {
     public OperatorException redacted(OperatorException e) {
         var failure = e.failure();
         return occurIn(failure.why())
-                ? new OperatorException(
-                        failure.kind(), failure.what(), failure.where(), redactor.redact(failure.why()), failure.next())
+                ? failure.kind().error(failure.what(), failure.where(), redactor.redact(failure.why()), failure.next())
                 : e;
     }
 }

@@ -132,7 +132,7 @@ public final class Secrets {
     }
 
     private static OperatorException missing(String what, String why, String next) {
-        return new OperatorException(FailureKind.CREDENTIALS, "resolve " + what, "", why, next);
+        return FailureKind.CREDENTIALS.error("resolve " + what, "", why, next);
     }
 
     private record Memory(Map<String, Secret> values, Map<String, Boolean> exists) {}

@@ -40,8 +40,7 @@ public final class UserStrings {
             return call.get();
         } catch (OperatorException e) {
             var failure = e.failure();
-            throw new OperatorException(
-                    failure.kind(), failure.what(), failure.where(), redactor.redact(failure.why()), failure.next());
+            throw failure.kind().error(failure.what(), failure.where(), redactor.redact(failure.why()), failure.next());
         }
     }
 

@@ -137,6 +137,6 @@ public final class WorkerSources {
     }
 
     private static OperatorException failure(SecretRef reference, String why, String next, @Nullable Exception cause) {
-        return new OperatorException(FailureKind.CREDENTIALS, "resolve " + reference.text(), "", why, next, cause);
+        return FailureKind.CREDENTIALS.error("resolve " + reference.text(), "", why, next, cause);
     }
 }

@@ -15,7 +15,7 @@ import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.etcd.EtcdQuorum;
 import dev.kubeone.steps.etcd.space.EtcdQuota;
 import dev.kubeone.steps.index.HostChecks;
-import dev.kubeone.steps.nodes.MovedNodes;
+import dev.kubeone.steps.nodes.IdentityGuards;
 import dev.kubeone.steps.nodes.NodesReady;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
@@ -127,7 +127,7 @@ public final class ClusterFindings {
                             host.name(),
                             "its pods are unreachable because its node has the address " + known + ", but the host has "
                                     + host.config().privateAddress(),
-                            MovedNodes.FIX));
+                            IdentityGuards.MovedNodes.FIX));
         }
     }
 

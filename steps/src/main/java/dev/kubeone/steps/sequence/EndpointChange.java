@@ -3,12 +3,11 @@ package dev.kubeone.steps.sequence;
 import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.balancer.ConfigureBalancer;
 import dev.kubeone.steps.endpoint.CheckEndpoint;
-import dev.kubeone.steps.endpoint.EndpointChanges;
+import dev.kubeone.steps.endpoint.EndpointGuards;
 import dev.kubeone.steps.endpoint.MoveKubeconfigs;
 import dev.kubeone.steps.endpoint.PreviousEndpoints;
 import dev.kubeone.steps.endpoint.PublishEndpoint;
 import dev.kubeone.steps.endpoint.RecordEndpoint;
-import dev.kubeone.steps.endpoint.SameEndpoint;
 import dev.kubeone.steps.machines.ReplaceMachines;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.os.PrepareOs;
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
 public final class EndpointChange {
     private EndpointChange() {}
 
-    /** Whether the endpoint differs and can be changed. If it cannot, {@link SameEndpoint} blocks the run. */
+    /** Whether the endpoint differs and can be changed. If it cannot, {@link EndpointGuards.SameEndpoint} blocks the run. */
     public static boolean due(ClusterView view) {
         return !PreviousEndpoints.of(view).isEmpty()
                 && view.facts().api().reachable()
@@ -39,8 +38,8 @@ public final class EndpointChange {
     public static List<Guard> guards(ClusterView view, List<Guard> others) {
         var due = due(view);
         return Stream.concat(
-                        others.stream().filter(guard -> !(due && guard instanceof SameEndpoint)),
-                        Stream.of(new EndpointChanges(due)))
+                        others.stream().filter(guard -> !(due && guard instanceof EndpointGuards.SameEndpoint)),
+                        Stream.of(new EndpointGuards.EndpointChanges(due)))
                 .toList();
     }
 

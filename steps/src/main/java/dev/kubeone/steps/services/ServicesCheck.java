@@ -9,7 +9,7 @@ import dev.kubeone.steps.plan.BareHostGuard;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Whether a node reaches Services. */
+@Uses({"check/curl.sh", "network/pod-range.sh", "services/service-probe.sh"})
 public final class ServicesCheck extends HostCheck<ServicesCheck.Facts> {
     public static final ServicesCheck SERVICES = new ServicesCheck();
 
@@ -42,11 +43,6 @@ public final class ServicesCheck extends HostCheck<ServicesCheck.Facts> {
     private ServicesCheck() {
         super("services", "Services", Facts.class, 45);
         guard(Scope.JOIN, new BareHostGuard("ServicesRouted", this::unrouted));
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector().with("check/curl.sh", "network/pod-range.sh", "services/service-probe.sh");
     }
 
     @Override

@@ -40,8 +40,7 @@ public interface BackupStore {
         return list(cluster).stream()
                 .filter(backup -> name.equals(LATEST) || backup.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.USAGE,
+                .orElseThrow(() -> FailureKind.USAGE.error(
                         "find the backup",
                         cluster,
                         name.equals(LATEST) ? "the cluster has no backups" : "there is no backup named " + name,

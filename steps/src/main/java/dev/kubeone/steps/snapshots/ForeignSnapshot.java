@@ -115,8 +115,7 @@ public record ForeignSnapshot(long takenAtMs, String version, long revision, lon
     }
 
     private static OperatorException refused(String why) {
-        return new OperatorException(
-                FailureKind.REFUSED_BY_GUARD,
+        return FailureKind.REFUSED_BY_GUARD.error(
                 "read the etcd snapshot",
                 "",
                 why,

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.step;
 
+import dev.kubeone.model.threads.Daemons;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class Parallel {
         if (questions.size() < 2) {
             return questions.stream().map(ask).toList();
         }
-        var threads = Executors.newFixedThreadPool(Math.min(most, questions.size()), Parallel::thread);
+        var threads = Executors.newFixedThreadPool(Math.min(most, questions.size()), new Daemons("side-by-side"));
         try {
             var asked = questions.stream()
                     .<Callable<R>>map(question -> () -> ask.apply(question))
@@ -38,12 +39,6 @@ public final class Parallel {
         } finally {
             threads.shutdownNow();
         }
-    }
-
-    static Thread thread(Runnable task) {
-        var thread = new Thread(task, "side-by-side");
-        thread.setDaemon(true);
-        return thread;
     }
 
     static RuntimeException cause(ExecutionException e) {

@@ -42,8 +42,7 @@ public interface Progress {
         var reported = "";
         for (var last = probe(obstacle); last.isPresent(); last = probe(obstacle)) {
             if (time().nanos() > deadline) {
-                throw new OperatorException(
-                        FailureKind.RUNTIME,
+                throw FailureKind.RUNTIME.error(
                         "wait for " + what,
                         "",
                         last.get() + " after " + limit.toSeconds() + " s",
@@ -71,7 +70,7 @@ public interface Progress {
     private static void pause(StepTime time) {
         time.pause(time.pollInterval());
         if (Thread.currentThread().isInterrupted()) {
-            throw new OperatorException(FailureKind.RUNTIME, "wait", "", "the worker is shutting down", "");
+            throw FailureKind.RUNTIME.error("wait", "", "the worker is shutting down", "");
         }
     }
 }

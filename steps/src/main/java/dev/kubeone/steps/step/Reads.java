@@ -1,7 +1,7 @@
 package dev.kubeone.steps.step;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
+import dev.kubeone.model.threads.Daemons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -28,7 +28,7 @@ public final class Reads implements AutoCloseable {
             1,
             TimeUnit.MINUTES,
             new SynchronousQueue<>(),
-            Parallel::thread,
+            new Daemons("side-by-side"),
             new ThreadPoolExecutor.CallerRunsPolicy());
 
     private final List<Future<?>> started = new ArrayList<>();
@@ -52,8 +52,7 @@ public final class Reads implements AutoCloseable {
             throw Parallel.cause(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(
-                    FailureKind.KUBERNETES_API, "observe the cluster", "", "it was interrupted", "retry", e);
+            throw FailureKind.KUBERNETES_API.error("observe the cluster", "", "it was interrupted", "retry", e);
         }
     }
 

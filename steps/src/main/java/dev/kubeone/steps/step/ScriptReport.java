@@ -91,17 +91,13 @@ public final class ScriptReport {
     private OperatorException failure(String what, String host, int exitCode, List<String> tail, String retry) {
         if (!why.isEmpty()) {
             var parts = next.isEmpty() ? why.split(OLDER, 2) : new String[] {why, next};
-            return new OperatorException(kind, what, host, parts[0], parts.length == 2 ? parts[1] : retry);
+            return kind.error(what, host, parts[0], parts.length == 2 ? parts[1] : retry);
         }
         var causes = tail.stream()
                 .filter(line -> !WITHOUT_CAUSE.matcher(line).matches())
                 .toList();
         var last = String.join(" | ", causes.subList(Math.max(0, causes.size() - TAIL), causes.size()));
-        return new OperatorException(
-                FailureKind.COMMAND_FAILED,
-                what,
-                host,
-                "the script exited with code " + exitCode + (last.isEmpty() ? "" : ": " + last),
-                retry);
+        return FailureKind.COMMAND_FAILED.error(
+                what, host, "the script exited with code " + exitCode + (last.isEmpty() ? "" : ": " + last), retry);
     }
 }

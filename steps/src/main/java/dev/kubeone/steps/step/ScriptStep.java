@@ -24,8 +24,7 @@ public interface ScriptStep<I extends Record> extends Step<I> {
     /** @param variant an OS family or installation method; ignored by steps with a single script */
     default Script script(String variant) {
         var own = OfFamily.class.isAssignableFrom(inputType()) ? Script.of(getClass(), variant) : Script.of(getClass());
-        var uses = getClass().getAnnotation(Uses.class);
-        return uses == null ? own : own.with(uses.value());
+        return own.withThoseOf(getClass());
     }
 
     /**

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The files of shell functions that precede the script of a {@link ScriptStep}, such as {@code kubelet/record.sh}. */
+/** The files of shell functions that precede the script of a step or check, such as {@code kubelet/record.sh}. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Uses {

@@ -90,8 +90,7 @@ public final class RebootHost implements ScriptStep<RebootHost.Inputs> {
     }
 
     private OperatorException absent(Inputs inputs, HostException last) {
-        return new OperatorException(
-                FailureKind.HOST_UNREACHABLE,
+        return FailureKind.HOST_UNREACHABLE.error(
                 title(),
                 "",
                 "the host has not returned from its reboot within " + Count.of(inputs.returnMinutes(), "minute")

@@ -11,13 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks that each host that the run may reboot would start as a node again. */
-public final class ReturnsAfterReboot implements Guard {
-    private final Predicate<HostView> rebooted;
-
-    public ReturnsAfterReboot(Predicate<HostView> rebooted) {
-        this.rebooted = rebooted;
-    }
-
+public record ReturnsAfterReboot(Predicate<HostView> rebooted) implements Guard {
     @Override
     public List<Blocker> blockers(ClusterView view) {
         return view.servingHosts().stream()

@@ -5,8 +5,6 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.feature.Feature;
 import dev.kubeone.steps.feature.HostPhase;
-import dev.kubeone.steps.feature.OnHost;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** The timer that keeps a cluster alive and recoverable while no worker runs. */
@@ -16,11 +14,7 @@ public final class ControlPlaneUpkeep extends Feature {
                 "control-plane-upkeep",
                 DriftKind.files,
                 "a timer on each control plane that renews its certificates and takes daily etcd snapshots");
-    }
-
-    @Override
-    public List<OnHost> onHosts() {
-        return List.of(new OnHost(HostPhase.PREPARE, new ConfigureUpkeep()));
+        add(HostPhase.PREPARE, new ConfigureUpkeep());
     }
 
     @Override

@@ -1,9 +1,10 @@
 package dev.kubeone.steps.upkeep;
 
 import dev.kubeone.steps.check.HostCheck;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 
 /** The upkeep timer on a control plane. */
+@Uses("upkeep/timer.sh")
 public final class UpkeepCheck extends HostCheck<UpkeepCheck.Facts> {
     public static final UpkeepCheck UPKEEP = new UpkeepCheck();
 
@@ -12,10 +13,5 @@ public final class UpkeepCheck extends HostCheck<UpkeepCheck.Facts> {
 
     private UpkeepCheck() {
         super("upkeep", "the upkeep timer", Facts.class, 30);
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector().with("upkeep/timer.sh");
     }
 }

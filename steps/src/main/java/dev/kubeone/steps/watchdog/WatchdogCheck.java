@@ -1,9 +1,10 @@
 package dev.kubeone.steps.watchdog;
 
 import dev.kubeone.steps.check.HostCheck;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 
 /** The API watchdog on a control plane. */
+@Uses("watchdog/unit.sh")
 public final class WatchdogCheck extends HostCheck<WatchdogCheck.Facts> {
     public static final WatchdogCheck WATCHDOG = new WatchdogCheck();
 
@@ -12,10 +13,5 @@ public final class WatchdogCheck extends HostCheck<WatchdogCheck.Facts> {
 
     private WatchdogCheck() {
         super("watchdog", "the API watchdog", Facts.class, 30);
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector().with("watchdog/unit.sh");
     }
 }

@@ -28,11 +28,7 @@ record Gate(String name, long limitSeconds) {
 
     /** Returns a failure that requires an operator's decision. */
     OperatorException shut(String why, String next) {
-        return new OperatorException(
-                FailureKind.WAITING_FOR_DECISION,
-                "wait for gate " + name,
-                "",
-                "gate " + name + ": " + why,
-                next + ", then retry; or skip the step");
+        return FailureKind.WAITING_FOR_DECISION.error(
+                "wait for gate " + name, "", "gate " + name + ": " + why, next + ", then retry; or skip the step");
     }
 }

@@ -15,7 +15,7 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
-import dev.kubeone.steps.index.FilesTransferred;
+import dev.kubeone.steps.index.ManifestGuards;
 import dev.kubeone.steps.operation.install.InstallOperation;
 import dev.kubeone.steps.operation.reconcile.ReconcileOperation;
 import dev.kubeone.steps.plan.ClusterView;
@@ -129,13 +129,13 @@ class ApiServerFeaturesTest {
 
     @Test
     void missingFileBlocksPlan() {
-        assertThat(new FilesTransferred()
+        assertThat(new ManifestGuards.FilesTransferred()
                         .blockers(cluster(PLAIN, "").wants(limited()).wanted()))
                 .extracting(Blocker::why)
                 .singleElement()
                 .asString()
                 .contains("limits.yaml");
-        assertThat(new FilesTransferred()
+        assertThat(new ManifestGuards.FilesTransferred()
                         .blockers(cluster(PLAIN, "")
                                 .wants(limited())
                                 .brings(LIMITS)

@@ -7,7 +7,6 @@ import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.CommandResult;
 import dev.kubeone.hosts.HostSession;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.fields.Defaults;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.HostConfigBuilder;
@@ -39,7 +38,7 @@ class MemberSnapshotsTest {
     @Test
     void triesEveryMemberAndReportsEachCause() {
         assertThatThrownBy(() -> members.use(hosts("stopped", "behind", "newest"), file -> {
-                    throw new OperatorException(FailureKind.ETCD, "read", "", "no CA", "");
+                    throw FailureKind.ETCD.error("read", "", "no CA", "");
                 }))
                 .hasMessageContaining("newest (no CA), behind (no CA), stopped (etcd does not respond)");
         assertThat(removed).containsExactly("newest", "behind");

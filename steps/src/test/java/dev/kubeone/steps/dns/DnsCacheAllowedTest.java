@@ -51,10 +51,10 @@ class DnsCacheAllowedTest {
 
     @Test
     void policiesAreReadOnlyBeforeTheCacheIsAdded() {
-        assertThat(DnsCacheAllowed.concerns(cluster.view())).isTrue();
+        assertThat(DnsCacheGuards.DnsCacheAllowed.concerns(cluster.view())).isTrue();
         cluster.api =
                 cluster.api.toBuilder().components(List.of("nodelocaldns")).build();
-        assertThat(DnsCacheAllowed.concerns(cluster.view())).isFalse();
+        assertThat(DnsCacheGuards.DnsCacheAllowed.concerns(cluster.view())).isFalse();
     }
 
     private List<String> blockers(JsonNode... policies) {

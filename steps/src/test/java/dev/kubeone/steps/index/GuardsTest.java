@@ -17,9 +17,9 @@ import dev.kubeone.model.plan.Plan;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.Golden;
-import dev.kubeone.steps.os.NamedOperatingSystem;
+import dev.kubeone.steps.os.OsGuards;
 import dev.kubeone.steps.planner.Planner;
-import dev.kubeone.steps.versions.SameVersion;
+import dev.kubeone.steps.versions.VersionGuards;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -54,7 +54,7 @@ class GuardsTest {
                 .build();
         var wanted = Example.wanted(manifest, Example.facts(manifest, facts -> Example.with(facts, member)));
 
-        assertThat(new SameVersion().blockers(wanted))
+        assertThat(new VersionGuards.SameVersion().blockers(wanted))
                 .isNotEmpty()
                 .allSatisfy(blocker -> assertThat(blocker.why())
                         .isEqualTo("the host belongs to a cluster but its kubelet is missing, so its version is"
@@ -102,10 +102,11 @@ class GuardsTest {
                         staticWorkers: {hosts: [{publicAddress: 192.0.2.14, hostname: w-1, operatingSystem: debian}]}
                         """).read().manifest();
 
-        assertThat(new NamedOperatingSystem().warnings(Example.wanted(manifest, Example.facts(manifest, f -> f))))
+        assertThat(new OsGuards.NamedOperatingSystem()
+                        .warnings(Example.wanted(manifest, Example.facts(manifest, f -> f))))
                 .containsExactly(
                         "cp-1: the manifest specifies rockylinux, but the host runs debian, which takes precedence");
-        assertThat(new NamedOperatingSystem()
+        assertThat(new OsGuards.NamedOperatingSystem()
                         .warnings(Example.wanted(
                                 manifest,
                                 Example.facts(

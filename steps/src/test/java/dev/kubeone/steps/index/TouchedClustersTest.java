@@ -14,9 +14,8 @@ import dev.kubeone.steps.UpgradeExample;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.etcd.LostMembers;
-import dev.kubeone.steps.kubelet.FilesEditedByHand;
-import dev.kubeone.steps.nodes.SameNames;
-import dev.kubeone.steps.nodes.SameRole;
+import dev.kubeone.steps.kubelet.KubeletGuards;
+import dev.kubeone.steps.nodes.IdentityGuards;
 import dev.kubeone.steps.pki.PkiCheck;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.planner.Planner;
@@ -67,12 +66,12 @@ class TouchedClustersTest {
         var worker =
                 ClusterState.NONE.toBuilder().kubeletConf(true).complete(true).build();
 
-        assertThat(new SameRole().blockers(cluster("cp-2", facts -> with(facts, worker))))
+        assertThat(new IdentityGuards.SameRole().blockers(cluster("cp-2", facts -> with(facts, worker))))
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.why())
                         .isEqualTo(
                                 "the host is a worker of this cluster, but the manifest lists it as a control plane"));
-        assertThat(new SameRole()
+        assertThat(new IdentityGuards.SameRole()
                         .blockers(cluster(
                                 "w-1",
                                 facts -> with(
@@ -80,21 +79,22 @@ class TouchedClustersTest {
                                         worker.toBuilder().adminConf(true).build()))))
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.why()).contains("a control plane of this cluster"));
-        assertThat(new SameRole().blockers(cluster("", facts -> facts))).isEmpty();
+        assertThat(new IdentityGuards.SameRole().blockers(cluster("", facts -> facts)))
+                .isEmpty();
     }
 
     @Test
     void nodeNameMustMatchManifest() {
-        assertThat(new SameNames().blockers(cluster("w-1", facts -> node(facts, "w-2"))))
+        assertThat(new IdentityGuards.SameNames().blockers(cluster("w-1", facts -> node(facts, "w-2"))))
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.sentence())
                         .isEqualTo(
                                 "w-1: the host at 192.0.2.14 is the node w-2, but its hostname in the manifest is w-1 → set"
                                         + " hostname: w-2 in the manifest; a node cannot be renamed without a reset"));
-        assertThat(new SameNames().blockers(cluster("w-1", facts -> node(facts, "W-1"))))
+        assertThat(new IdentityGuards.SameNames().blockers(cluster("w-1", facts -> node(facts, "W-1"))))
                 .as("the API knows lower case only")
                 .isEmpty();
-        assertThat(new SameNames()
+        assertThat(new IdentityGuards.SameNames()
                         .blockers(cluster(
                                 "w-1",
                                 facts -> with(
@@ -105,7 +105,7 @@ class TouchedClustersTest {
                                                 .build()))))
                 .as("the host itself was renamed")
                 .isEmpty();
-        assertThat(new SameNames()
+        assertThat(new IdentityGuards.SameNames()
                         .blockers(cluster(
                                 "w-1",
                                 facts -> with(
@@ -168,7 +168,7 @@ class TouchedClustersTest {
     void reportsFlagThatUpgradeReverts() {
         var flag = new FileDrift(FileDrift.Kind.changed, MANIFEST, "- --max-requests-inflight=777", "");
 
-        assertThat(new FilesEditedByHand()
+        assertThat(new KubeletGuards.FilesEditedByHand()
                         .warnings(cluster(
                                 "cp-1",
                                 facts -> facts.toBuilder()

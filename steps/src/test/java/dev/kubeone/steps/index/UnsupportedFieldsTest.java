@@ -13,7 +13,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import org.junit.jupiter.api.Test;
 
 class UnsupportedFieldsTest {
-    private final UnsupportedFields guard = new UnsupportedFields();
+    private final ManifestGuards.UnsupportedFields guard = new ManifestGuards.UnsupportedFields();
 
     /** A manifest that asks for a load balancer, which no run provisions. */
     private static KubeOneCluster manifest(String more) {

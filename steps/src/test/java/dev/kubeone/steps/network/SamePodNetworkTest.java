@@ -59,7 +59,7 @@ class SamePodNetworkTest {
                                 ClusterState.NONE.toBuilder().networkFile(file).build()))
                 .hosts();
         var view = Example.wanted(manifest, new ClusterFacts(hosts, api(manifest, ready), FormerHosts.NONE));
-        return new SamePodNetwork()
+        return new NetworkGuards.SamePodNetwork()
                 .blockers(view).stream().map(Blocker::sentence).toList();
     }
 

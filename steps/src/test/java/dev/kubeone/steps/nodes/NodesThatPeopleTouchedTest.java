@@ -117,7 +117,7 @@ class NodesThatPeopleTouchedTest {
         var facts = new ClusterFacts(
                 seen.facts().hosts(), api.toBuilder().nodes(nodes).build(), FormerHosts.NONE);
 
-        assertThat(new MovedNodes().warnings(seen)).isEmpty();
+        assertThat(new IdentityGuards.MovedNodes().warnings(seen)).isEmpty();
         assertThat(Planner.plan(RunKind.APPLY, seen.seeing(facts)).warnings())
                 .anySatisfy(warning -> assertThat(warning)
                         .startsWith("w-1: its node has the address 198.51.100.7, but the manifest specifies ")
@@ -142,7 +142,7 @@ class NodesThatPeopleTouchedTest {
                 .filteredOn(finding -> finding.host().equals("w-1"))
                 .extracting(Finding::sentence)
                 .containsExactly("w-1: the host has lost its installation, but the cluster still has its node w-1");
-        assertThat(new MovedNodes().warnings(view)).isEmpty();
+        assertThat(new IdentityGuards.MovedNodes().warnings(view)).isEmpty();
     }
 
     private static NodeFacts at(String address, NodeFacts node) {

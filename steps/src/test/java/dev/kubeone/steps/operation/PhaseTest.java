@@ -24,7 +24,7 @@ class PhaseTest {
 
         assertThatThrownBy(() -> twice.outline(view))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("'second' repeats cluster/TakeBackup");
+                .hasMessageContaining("repeats cluster/TakeBackup");
     }
 
     @Test

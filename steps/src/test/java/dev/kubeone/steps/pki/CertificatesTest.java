@@ -96,7 +96,7 @@ class CertificatesTest {
                 .startsWith("cp-2/RenewExpiredCertificates", "cp-2/CheckControlPlane/RenewExpiredCertificates");
         assertThat(steps.get(0).reason())
                 .isEqualTo("/etc/kubernetes/pki/apiserver.crt is not signed by the cluster CA");
-        assertThat(new CertificatesHold().blockers(view))
+        assertThat(new PkiGuards.CertificatesHold().blockers(view))
                 .singleElement()
                 .satisfies(blocker -> assertThat(blocker.sentence())
                         .startsWith("cp-2: /etc/kubernetes/pki/apiserver.crt is not signed by the cluster CA → renew"));
@@ -121,7 +121,7 @@ class CertificatesTest {
                         step -> assertThat(step.reason()).contains("kubelet.conf authenticates as kubernetes-admin"))
                 .extracting(PlannedStep::id)
                 .containsExactly("cp-2/RenewExpiredCertificates", "w-1/RenewKubeletCertificate");
-        assertThat(new CertificatesHold().blockers(view)).hasSize(2);
+        assertThat(new PkiGuards.CertificatesHold().blockers(view)).hasSize(2);
     }
 
     @Test

@@ -42,7 +42,7 @@ class OpenFilesTest {
         run(step, "1024");
 
         assertThat(root.resolve(DROP_IN)).content().endsWith("LimitNOFILE=infinity:infinity\n");
-        assertThat(new ContainerdSettings().warnings(view))
+        assertThat(new RuntimeGuards.ContainerdSettings().warnings(view))
                 .isNotEmpty()
                 .allMatch(text -> text.contains("Schema 1") && text.contains("io_uring"));
     }

@@ -2,6 +2,7 @@ package dev.kubeone.transfer.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kubeone.model.threads.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -147,16 +148,12 @@ final class ProxyBridge {
     }
 
     private static void start(Transfer work) {
-        var thread = new Thread(
-                () -> {
-                    try {
-                        work.run();
-                    } catch (IOException e) {
-                        LOG.debug("A connection through the proxy was closed", e);
-                    }
-                },
-                "proxy-bridge");
-        thread.setDaemon(true);
-        thread.start();
+        new Daemons("proxy-bridge").start(() -> {
+            try {
+                work.run();
+            } catch (IOException e) {
+                LOG.debug("A connection through the proxy was closed", e);
+            }
+        });
     }
 }

@@ -2,7 +2,6 @@ package dev.kubeone.transfer.stores;
 
 import dev.kubeone.model.failure.FailureKind;
 import dev.kubeone.model.failure.FileFault;
-import dev.kubeone.model.failure.OperatorException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.Reader;
@@ -124,7 +123,7 @@ public record DirectoryStore(Path root, boolean exclusive, String where, String 
             var why = e instanceof NotDirectoryException || e instanceof FileAlreadyExistsException
                     ? e.getMessage() + " is not a directory"
                     : FileFault.why(e);
-            throw new OperatorException(FailureKind.RUNTIME, what, where, why, next, e);
+            throw FailureKind.RUNTIME.error(what, where, why, next, e);
         }
     }
 

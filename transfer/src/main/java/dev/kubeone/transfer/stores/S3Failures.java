@@ -110,7 +110,7 @@ final class S3Failures {
     }
 
     private OperatorException failure(FailureKind kind, String what, String why, String next, Exception cause) {
-        return new OperatorException(kind, what, options.where(), why, next, cause);
+        return kind.error(what, options.where(), why, next, cause);
     }
 
     /** Returns only the error code and message, because the full response may echo the request. */

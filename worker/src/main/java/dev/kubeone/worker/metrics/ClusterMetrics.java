@@ -2,6 +2,7 @@ package dev.kubeone.worker.metrics;
 
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
+import dev.kubeone.model.threads.Daemons;
 import dev.kubeone.steps.snapshots.BackupStore;
 import dev.kubeone.workflows.contract.Names;
 import io.micrometer.core.instrument.MultiGauge;
@@ -38,11 +39,8 @@ public final class ClusterMetrics implements AutoCloseable {
     private final MultiGauge started;
     private final MultiGauge waiting;
 
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(work -> {
-        var thread = new Thread(work, "cluster-metrics");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(new Daemons("cluster-metrics"));
 
     /** @param queue the task queue whose runs are reported */
     public ClusterMetrics(Metrics metrics, WorkflowClient client, String queue, BackupStore backups) {

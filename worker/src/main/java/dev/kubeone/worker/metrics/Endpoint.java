@@ -2,6 +2,7 @@ package dev.kubeone.worker.metrics;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.kubeone.model.threads.Daemons;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -16,11 +17,7 @@ public final class Endpoint implements AutoCloseable {
     private static final int STOP_SECONDS = 0;
 
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newFixedThreadPool(2, work -> {
-        var thread = new Thread(work, "monitoring");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newFixedThreadPool(2, new Daemons("monitoring"));
 
     /**
      * Starts the server.

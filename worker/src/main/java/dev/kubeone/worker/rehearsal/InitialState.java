@@ -7,7 +7,6 @@ import dev.kubeone.model.facts.ClusterFacts;
 import dev.kubeone.model.facts.HostFacts;
 import dev.kubeone.model.facts.UnlistedNodes;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.ControlPlane;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -87,8 +86,7 @@ final class InitialState {
         var minor = KubernetesVersion.parse(wanted).orElseThrow().minor() - 1;
         return KubernetesReleases.bundled()
                 .newest(minor)
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.USAGE,
+                .orElseThrow(() -> FailureKind.USAGE.error(
                         "rehearse an upgrade to " + wanted,
                         "",
                         "there is no known 1." + minor + " release to start from",

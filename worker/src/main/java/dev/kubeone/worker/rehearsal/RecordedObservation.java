@@ -27,24 +27,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Returns the facts of the real cluster until the first step starts, so that the plan matches that of a real run. After
  * that, returns the facts of the simulated hosts.
+ * Wraps the activities of the simulation.
+ *
+ * @param recorded the facts of the real cluster; empty if it was not observed
+ * @param begun whether a step has started
  */
-final class RecordedObservation implements ObservationActivities {
-    private final ObservationActivities models;
-    private final Optional<ClusterFacts> recorded;
-    private final AtomicBoolean begun;
-
-    /**
-     * Wraps the activities of the simulation.
-     *
-     * @param recorded the facts of the real cluster; empty if it was not observed
-     * @param begun whether a step has started
-     */
-    RecordedObservation(ObservationActivities models, Optional<ClusterFacts> recorded, AtomicBoolean begun) {
-        this.models = models;
-        this.recorded = recorded;
-        this.begun = begun;
-    }
-
+record RecordedObservation(ObservationActivities models, Optional<ClusterFacts> recorded, AtomicBoolean begun)
+        implements ObservationActivities {
     private Optional<ClusterFacts> record() {
         return begun.get() ? Optional.empty() : recorded;
     }

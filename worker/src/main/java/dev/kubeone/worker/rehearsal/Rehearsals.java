@@ -18,25 +18,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** Runs each rehearsal in a temporary directory, using only simulated hosts. */
-public final class Rehearsals implements RehearseActivities {
-    private final Path directory;
-    private final Secrets secrets;
-    private final Components components;
-
-    /**
-     * Creates the activity.
-     *
-     * @param directory the parent of the temporary directories
-     * @param secrets resolves secret references; an unresolvable reference also stops a rehearsal
-     * @param components renders the objects of components
-     */
-    public Rehearsals(Path directory, Secrets secrets, Components components) {
-        this.directory = directory;
-        this.secrets = secrets;
-        this.components = components;
-    }
-
+/**
+ * Runs each rehearsal in a temporary directory, using only simulated hosts.
+ * Creates the activity.
+ *
+ * @param directory the parent of the temporary directories
+ * @param secrets resolves secret references; an unresolvable reference also stops a rehearsal
+ * @param components renders the objects of components
+ */
+public record Rehearsals(Path directory, Secrets secrets, Components components) implements RehearseActivities {
     @Override
     @SuppressWarnings("try") // heartbeats are held, not used
     public Rehearsal rehearse(RehearsalOrder order) {

@@ -8,7 +8,6 @@ import dev.kubeone.activities.run.StepActivity;
 import dev.kubeone.catalog.os.OsCatalog;
 import dev.kubeone.model.facts.SafetyFacts.BudgetFacts;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.UpgradeGates;
@@ -131,8 +130,7 @@ final class RehearsedRun {
         return workers().stream()
                 .filter(host -> host.displayName().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.USAGE,
+                .orElseThrow(() -> FailureKind.USAGE.error(
                         "simulate a blocked drain on " + name,
                         "",
                         "the manifest has no static worker with that name",

@@ -1,7 +1,6 @@
 package dev.kubeone.worker.rehearsal;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.messages.Answer;
 import dev.kubeone.model.messages.ApproveRequest;
@@ -71,8 +70,7 @@ final class SimulatedOperator {
                 time.pause(untilNextPoll(status));
             }
         }
-        throw new OperatorException(
-                FailureKind.UNFORESEEN,
+        throw FailureKind.UNFORESEEN.error(
                 "rehearse",
                 manifest.name(),
                 "the rehearsal did not finish within " + LONGEST.toMinutes() + " min",

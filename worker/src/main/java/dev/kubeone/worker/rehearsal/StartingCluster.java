@@ -110,8 +110,7 @@ final class StartingCluster {
         var plan = look.plan(new PlanRequest(RunKind.INSTALL, manifest, files, facts, RunOptions.NONE));
         if (!plan.blockers().isEmpty()) {
             var blocker = plan.blockers().get(0);
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "create a simulated cluster with Kubernetes " + plan.kubernetesVersion(),
                     blocker.where(),
                     blocker.why(),

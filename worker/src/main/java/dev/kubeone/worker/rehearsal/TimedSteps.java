@@ -9,21 +9,12 @@ import io.temporal.common.converter.EncodedValues;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Extends each step to its typical duration on the real cluster, if that is known. */
-final class TimedSteps implements DynamicActivity {
-    private final StepActivity steps;
-    private final StepTime time;
-    private final StepTimes usual;
-    private final AtomicBoolean begun;
-
-    /** @param begun set to true when the first step starts */
-    TimedSteps(StepActivity steps, StepTime time, StepTimes usual, AtomicBoolean begun) {
-        this.steps = steps;
-        this.time = time;
-        this.usual = usual;
-        this.begun = begun;
-    }
-
+/**
+ * Extends each step to its typical duration on the real cluster, if that is known.
+ *
+ * @param begun set to true when the first step starts
+ */
+record TimedSteps(StepActivity steps, StepTime time, StepTimes usual, AtomicBoolean begun) implements DynamicActivity {
     @Override
     public Object execute(EncodedValues arguments) {
         begun.set(true);

@@ -40,6 +40,6 @@ final class ConfigFile {
     }
 
     private static OperatorException unreadable(Path file, String why, String next) {
-        return new OperatorException(FailureKind.USAGE, "read the Temporal configuration", file.toString(), why, next);
+        return FailureKind.USAGE.error("read the Temporal configuration", file.toString(), why, next);
     }
 }

@@ -1,5 +1,10 @@
 package dev.kubeone.workflows.connection;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.MethodDescriptor;
 import io.temporal.serviceclient.RpcRetryOptions;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
@@ -53,5 +58,17 @@ public enum RpcDeadlines {
 
     RpcRetryOptions.Builder retries() {
         return RpcRetryOptions.newBuilder().setExpiration(retries);
+    }
+
+    /**
+     * Makes calls to an unreachable server wait until their deadline instead of failing immediately. Otherwise, a worker
+     * would retry its polls with exponential backoff and, after a one-minute outage, could stay idle for up to another
+     * minute.
+     */
+    static final class WaitingForServer implements ClientInterceptor {
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            return next.newCall(method, options.withWaitForReady());
+        }
     }
 }

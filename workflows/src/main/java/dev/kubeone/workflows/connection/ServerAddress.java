@@ -14,8 +14,7 @@ final class ServerAddress {
     /** @throws OperatorException of kind USAGE if the address is a URL or has no port */
     static void require(String address) {
         if (!FORM.matcher(address).matches()) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "find the Temporal server",
                     address,
                     "the address is not in the form HOST:PORT",

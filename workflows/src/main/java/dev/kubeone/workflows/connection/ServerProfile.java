@@ -70,8 +70,7 @@ public final class ServerProfile {
         try {
             return NamedStore.of(environment);
         } catch (IllegalArgumentException wrong) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "configure the payload store",
                     "",
                     String.valueOf(wrong.getMessage()),
@@ -140,8 +139,7 @@ public final class ServerProfile {
             while (root.getCause() != null) {
                 root = root.getCause();
             }
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     "configure TLS for the Temporal server",
                     "",
                     FileFault.why(root),
@@ -167,8 +165,7 @@ public final class ServerProfile {
     }
 
     private static OperatorException unreadable(Exception cause) {
-        return new OperatorException(
-                FailureKind.USAGE,
+        return FailureKind.USAGE.error(
                 "read the Temporal profile",
                 "temporal.toml",
                 String.valueOf(cause.getMessage()),

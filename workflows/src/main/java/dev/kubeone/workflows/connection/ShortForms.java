@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -97,6 +99,62 @@ final class ShortForms {
             ObjectNode tree = plain.readTree(in);
             expand.accept(tree);
             return plain.treeToValue(tree, type);
+        }
+    }
+
+    /**
+     * Compact encoding of a plan. A step that resembles an earlier one is stored as a reference and a delta, and up-to-date
+     * steps are grouped by the hosts that share them.
+     */
+    static final class ShortPlan {
+        private static final String KEPT = "kept";
+
+        private ShortPlan() {}
+
+        static void shorten(Plan plan, ObjectNode tree) {
+            new StepDeltaEncoding().shorten(tree, plan.steps().iterator());
+            if (tree.get(KEPT) instanceof ArrayNode kept) {
+                tree.set(KEPT, KeptStepsEncoding.shorten(kept));
+            }
+        }
+
+        static void expand(ObjectNode tree) {
+            new StepDeltaEncoding().expand(tree);
+            if (tree.get(KEPT) instanceof ArrayNode kept) {
+                tree.set(KEPT, KeptStepsEncoding.expand(kept));
+            }
+        }
+    }
+
+    /** Encodes each host in a list as a delta from the previous one: {@code {"likeLast": true, "host": "w-7", …}}. */
+    static final class HostDeltaEncoding {
+        private static final String LIKE_LAST = "likeLast";
+
+        private HostDeltaEncoding() {}
+
+        /** @param list an array of objects, or null */
+        static void shorten(JsonNode list) {
+            if (!(list instanceof ArrayNode all)) {
+                return;
+            }
+            for (var n = all.size() - 1; n > 0; n--) {
+                var small = all.objectNode().put(LIKE_LAST, true);
+                all.set(n, small.setAll(JsonChange.between((ObjectNode) all.get(n - 1), (ObjectNode) all.get(n))));
+            }
+        }
+
+        /** @param list an array of objects, or null */
+        static void expand(JsonNode list) {
+            if (!(list instanceof ArrayNode all)) {
+                return;
+            }
+            for (var n = 1; n < all.size(); n++) {
+                if (all.get(n) instanceof ObjectNode small && small.remove(LIKE_LAST) != null) {
+                    var whole = ((ObjectNode) all.get(n - 1)).deepCopy();
+                    JsonChange.apply(small, whole);
+                    all.set(n, whole);
+                }
+            }
         }
     }
 }

@@ -136,8 +136,7 @@ public final class TemporalConnection implements AutoCloseable {
     }
 
     private static OperatorException noServerNamed() {
-        return new OperatorException(
-                FailureKind.USAGE,
+        return FailureKind.USAGE.error(
                 "find the Temporal server",
                 "",
                 "no address is set",

@@ -12,9 +12,13 @@ import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.stored.StoredJson;
 import dev.kubeone.workflows.payloads.LargePayloads;
 import io.temporal.api.common.v1.Payload;
+import io.temporal.api.failure.v1.Failure;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DefaultDataConverter;
+import io.temporal.common.converter.FailureConverter;
 import io.temporal.common.converter.JacksonJsonPayloadConverter;
+import io.temporal.failure.DefaultFailureConverter;
+import io.temporal.internal.worker.WorkflowExecutionException;
 import io.temporal.workflow.Functions.Func;
 import io.temporal.workflow.unsafe.WorkflowUnsafe;
 import java.lang.reflect.Type;
@@ -93,5 +97,25 @@ public final class WorkflowJson {
         PRIMITIVES.forEach(
                 type -> mapper.configOverride(type).setInclude(JsonInclude.Value.construct(Include.NON_DEFAULT, null)));
         return mapper;
+    }
+
+    /**
+     * Keeps the type and details of the failure with which a validator rejects an update, because the client's exit code
+     * depends on them. SDK 1.38.0 wraps that failure in an internal exception and would send only its message.
+     */
+    static final class RejectionConverter implements FailureConverter {
+        private final FailureConverter standard = new DefaultFailureConverter();
+
+        @Override
+        public RuntimeException failureToException(Failure failure, DataConverter converter) {
+            return standard.failureToException(failure, converter);
+        }
+
+        @Override
+        public Failure exceptionToFailure(Throwable thrown, DataConverter converter) {
+            return thrown instanceof WorkflowExecutionException wrapper
+                    ? wrapper.getFailure()
+                    : standard.exceptionToFailure(thrown, converter);
+        }
     }
 }

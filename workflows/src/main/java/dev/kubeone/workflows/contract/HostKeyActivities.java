@@ -4,7 +4,7 @@ import dev.kubeone.model.messages.HostKeysAnswer;
 import dev.kubeone.model.messages.HostKeysRequest;
 import io.temporal.activity.ActivityInterface;
 
-/** The activity of {@link HostKeysWorkflow}. It is idempotent and logs in only to known bastions. */
+/** The activity of {@link QueryContracts.HostKeysWorkflow}. It is idempotent and logs in only to known bastions. */
 @ActivityInterface
 public interface HostKeyActivities {
 

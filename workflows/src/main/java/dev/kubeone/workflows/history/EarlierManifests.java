@@ -25,20 +25,12 @@ import java.util.Set;
 /**
  * Derives what is known about a cluster without a record from the runs that the Temporal server retains. Only runs that a worker
  * has accepted and that have succeeded or started a step count, because any client can start a run under a cluster's name.
+ *
+ * @param taskQueue the queue of the cluster's workers; the same addresses can be other hosts at another site
  */
-public final class EarlierManifests {
-
+public record EarlierManifests(WorkflowClient client, String taskQueue) {
     /** Runs before the last successful one only have the SSH settings of hosts that have yet to be removed. */
     private static final int ENOUGH_RUNS = 20;
-
-    private final WorkflowClient client;
-    private final String taskQueue;
-
-    /** @param taskQueue the queue of the cluster's workers; the same addresses can be other hosts at another site */
-    public EarlierManifests(WorkflowClient client, String taskQueue) {
-        this.client = client;
-        this.taskQueue = taskQueue;
-    }
 
     private record Run(RunRequest request, RunStatus status) {
         boolean finished() {

@@ -1,8 +1,6 @@
 package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.workflows.contract.AccessActivities;
-import dev.kubeone.workflows.contract.FailureCodec;
-import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Functions.Func1;
 import io.temporal.workflow.Promise;
 import io.temporal.workflow.Workflow;
@@ -12,7 +10,7 @@ final class AccessCall {
     private AccessCall() {}
 
     /**
-     * Returns the activity's result. A failure is encoded with {@link FailureCodec}.
+     * Returns the activity's result.
      *
      * @param what the action, as a verb phrase
      */
@@ -23,10 +21,7 @@ final class AccessCall {
     /** The same for other activities that only read. */
     static <A, R> R result(Class<A> type, String what, Func1<A, Promise<R>> call) {
         var activities = Workflow.newActivityStub(type, StepOptions.observation("cluster: " + what));
-        try {
-            return WorkerLoss.survived(() -> call.apply(activities)).get();
-        } catch (ActivityFailure failed) {
-            throw FailureCodec.encode(StepFailure.read(failed, what, ""), failed);
-        }
+        return StepFailure.reported(
+                what, () -> WorkerLoss.survived(() -> call.apply(activities)).get());
     }
 }

@@ -2,16 +2,14 @@ package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.workflows.contract.BackupActivities;
-import dev.kubeone.workflows.contract.FailureCodec;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.common.RetryOptions;
-import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Functions.Func1;
 import io.temporal.workflow.Promise;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
 
-/** Runs one of the {@link BackupActivities}. A failure is encoded with {@link FailureCodec}. */
+/** Runs one of the {@link BackupActivities}.  */
 final class BackupCall {
 
     private static final int TIMEOUT_SECONDS = 3600;
@@ -23,7 +21,7 @@ final class BackupCall {
     static <R> R result(String what, int attempts, Func1<BackupActivities, Promise<R>> call) {
         var options = StepOptions.step(new StepPolicy(TIMEOUT_SECONDS, attempts, false, false), what);
         var activities = Workflow.newActivityStub(BackupActivities.class, options);
-        return explained(what, WorkerLoss.survived(() -> call.apply(activities)));
+        return StepFailure.reported(what, WorkerLoss.survived(() -> call.apply(activities))::get);
     }
 
     /** A transfer cannot resume, and its heartbeats carry the file. Both sides have their own deadlines. */
@@ -33,14 +31,6 @@ final class BackupCall {
                 .setRetryOptions(RetryOptions.newBuilder().setMaximumAttempts(1).build())
                 .setSummary(what)
                 .build();
-        return explained(what, call.apply(Workflow.newActivityStub(BackupActivities.class, options)));
-    }
-
-    private static <R> R explained(String what, Promise<R> result) {
-        try {
-            return result.get();
-        } catch (ActivityFailure failed) {
-            throw FailureCodec.encode(StepFailure.read(failed, what, ""), failed);
-        }
+        return StepFailure.reported(what, call.apply(Workflow.newActivityStub(BackupActivities.class, options))::get);
     }
 }

@@ -2,9 +2,7 @@ package dev.kubeone.workflows.orchestration;
 
 import dev.kubeone.model.plan.StepPolicy;
 import dev.kubeone.workflows.contract.EtcdActivities;
-import dev.kubeone.workflows.contract.FailureCodec;
 import dev.kubeone.workflows.contract.RunExclusionActivities;
-import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Async;
 import io.temporal.workflow.Functions.Func1;
 import io.temporal.workflow.Promise;
@@ -18,7 +16,7 @@ final class EtcdCall {
     private EtcdCall() {}
 
     /**
-     * Returns the activity's result. A failure is encoded with {@link FailureCodec}.
+     * Returns the activity's result.
      *
      * @param what the action, as a verb phrase
      */
@@ -36,10 +34,7 @@ final class EtcdCall {
 
     private static <A, R> R result(Class<A> type, String what, Func1<A, Promise<R>> call) {
         var activities = Workflow.newActivityStub(type, StepOptions.step(POLICY, "cluster: " + what));
-        try {
-            return WorkerLoss.survived(() -> call.apply(activities)).get();
-        } catch (ActivityFailure failed) {
-            throw FailureCodec.encode(StepFailure.read(failed, what, ""), failed);
-        }
+        return StepFailure.reported(
+                what, () -> WorkerLoss.survived(() -> call.apply(activities)).get());
     }
 }

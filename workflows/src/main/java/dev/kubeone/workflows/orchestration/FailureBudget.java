@@ -12,13 +12,7 @@ import dev.kubeone.model.run.HookSteps;
  * lasts. The first batch is a canary: its failure would probably recur on the others, so it requires an operator.
  * Outside of batches, only unreachable workers are quarantined, because any other failure there affects all hosts.
  */
-final class FailureBudget {
-    private final RunRecord run;
-
-    FailureBudget(RunRecord run) {
-        this.run = run;
-    }
-
+record FailureBudget(RunRecord run) {
     boolean covers(Stage stage, PlannedStep step, Failure why) {
         // A hook can check the whole cluster, such as its storage, so the next node must not be drained.
         if (HookSteps.isHook(step.name()) && why.kind() != FailureKind.HOST_UNREACHABLE) {

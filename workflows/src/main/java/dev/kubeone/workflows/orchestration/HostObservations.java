@@ -12,15 +12,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Observes hosts in parallel. */
-final class HostObservations {
+record HostObservations(Targets targets) {
     /** The maximum number of parallel observations. Also limits how much one workflow task sends to the server. */
     private static final int MOST_AT_ONCE = 50;
-
-    private final Targets targets;
-
-    HostObservations(Targets targets) {
-        this.targets = targets;
-    }
 
     /** Returns the facts in the order of the hosts. */
     List<HostFacts> at(List<HostConfig> hosts) {

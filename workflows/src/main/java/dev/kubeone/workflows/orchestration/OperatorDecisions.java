@@ -15,13 +15,7 @@ import java.util.stream.Collectors;
  * Validates and applies operator decisions. Each {@code refuse…} method throws an exception with a message for the
  * operator and has no side effects. A decision that passes validation cannot fail.
  */
-final class OperatorDecisions {
-    private final RunRecord run;
-
-    OperatorDecisions(RunRecord run) {
-        this.run = run;
-    }
-
+record OperatorDecisions(RunRecord run) {
     void refuseApprove(ApproveRequest request) {
         refuseOver("approve");
         refuseIf(

@@ -7,28 +7,24 @@ import dev.kubeone.model.messages.ApiRequest;
 import dev.kubeone.model.messages.RehearsalOrder;
 import dev.kubeone.model.messages.RehearsalRequest;
 import dev.kubeone.model.rehearsal.Rehearsal;
-import dev.kubeone.workflows.contract.FailureCodec;
+import dev.kubeone.workflows.contract.QueryContracts.RehearseWorkflow;
 import dev.kubeone.workflows.contract.RehearseActivities;
-import dev.kubeone.workflows.contract.RehearseWorkflow;
-import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Async;
 import io.temporal.workflow.Workflow;
 import java.util.List;
 
-/** Implements {@link RehearseWorkflow}. Activity failures are encoded with {@link FailureCodec}. */
+/** Implements {@link RehearseWorkflow}. */
 public final class RehearseWorkflowImpl implements RehearseWorkflow {
     @Override
     public Rehearsal rehearse(RehearsalRequest request) {
-        try {
+        return StepFailure.reported("rehearse", () -> {
             var rehearsals = Workflow.newActivityStub(
                     RehearseActivities.class,
                     StepOptions.rehearsal("simulation: " + request.kind().verb()));
             var order = new RehearsalOrder(request, facts(request));
             return WorkerLoss.survived(() -> Async.function(rehearsals::rehearse, order))
                     .get();
-        } catch (ActivityFailure failed) {
-            throw FailureCodec.encode(StepFailure.read(failed, "rehearse", ""), failed);
-        }
+        });
     }
 
     private static ClusterFacts facts(RehearsalRequest request) {

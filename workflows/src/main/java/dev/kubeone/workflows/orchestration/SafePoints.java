@@ -8,17 +8,7 @@ import io.temporal.workflow.Workflow;
 import java.time.Duration;
 
 /** Blocks a run between stages until the next stage is approved, if required, and a maintenance window is open. */
-final class SafePoints {
-    private final RunRecord run;
-    private final Runnable publish;
-    private final Continuation continuation;
-
-    SafePoints(RunRecord run, Runnable publish, Continuation continuation) {
-        this.continuation = continuation;
-        this.run = run;
-        this.publish = publish;
-    }
-
+record SafePoints(RunRecord run, Runnable publish, Continuation continuation) {
     /**
      * Returns true when the stage can start, or false if the run is cancelled. The stage at this index may change in
      * the meantime, because batches that have not started can be regrouped.

@@ -9,6 +9,7 @@ import io.temporal.api.enums.v1.TimeoutType;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.failure.TimeoutFailure;
+import io.temporal.workflow.Functions.Func;
 
 /** Interprets activity failures. */
 final class StepFailure {
@@ -69,5 +70,14 @@ final class StepFailure {
             return message == null || message.isEmpty() ? application.getType() : message;
         }
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    }
+
+    /** Fails a workflow that nobody can retry, in the form that its client shows, if an activity fails. */
+    static <R> R reported(String what, Func<R> work) {
+        try {
+            return work.apply();
+        } catch (ActivityFailure failed) {
+            throw FailureCodec.encode(read(failed, what, ""), failed);
+        }
     }
 }

@@ -7,13 +7,8 @@ import java.util.stream.Stream;
 public final class Workflows {
     public static final List<Class<?>> ALL = Stream.of(
                     RunWorkflows.class.getClasses(), QueryWorkflows.class.getClasses(), new Class<?>[] {
-                        BackupWorkflowImpl.class,
                         EtcdDefragmentAllWorkflowImpl.class,
-                        EtcdDefragmentWorkflowImpl.class,
                         FleetWorkflowImpl.class,
-                        HostKeysWorkflowImpl.class,
-                        KubeconfigWorkflowImpl.class,
-                        MachinesWorkflowImpl.class,
                         NoticeWorkflowImpl.class,
                         RehearseWorkflowImpl.class,
                         ScheduledBackupWorkflowImpl.class,

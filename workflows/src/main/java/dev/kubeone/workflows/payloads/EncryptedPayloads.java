@@ -1,7 +1,6 @@
 package dev.kubeone.workflows.payloads;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -50,8 +49,7 @@ final class EncryptedPayloads implements PayloadStore {
             cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
             return cipher.doFinal(bytes, from, bytes.length - from);
         } catch (GeneralSecurityException e) {
-            throw new OperatorException(
-                    FailureKind.CREDENTIALS,
+            throw FailureKind.CREDENTIALS.error(
                     "decrypt a payload of " + place.owner(),
                     "",
                     "it was encrypted with a different key or has been modified",

@@ -1,7 +1,6 @@
 package dev.kubeone.workflows.payloads;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import java.util.List;
 
 /** Used when no store is configured. Rejects payloads that are too large for a history. */
@@ -11,8 +10,7 @@ final class NoPayloadStore implements PayloadStore {
 
     @Override
     public void put(Key key, byte[] bytes) {
-        throw new OperatorException(
-                FailureKind.USAGE,
+        throw FailureKind.USAGE.error(
                 "send " + bytes.length / 1_000 + " KB to the Temporal server",
                 "",
                 "the payload size limit is " + LargePayloads.MOST_INLINE / 1_000
@@ -22,8 +20,7 @@ final class NoPayloadStore implements PayloadStore {
 
     @Override
     public byte[] get(Key key) {
-        throw new OperatorException(
-                FailureKind.USAGE,
+        throw FailureKind.USAGE.error(
                 "read a payload of " + key.owner(),
                 "",
                 "it is in a payload store, but none is configured for this process",

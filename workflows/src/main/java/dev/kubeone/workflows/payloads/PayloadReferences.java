@@ -72,8 +72,7 @@ final class PayloadReferences {
     }
 
     private static OperatorException damaged(PayloadStore.Key key, String why, @Nullable Exception cause) {
-        return new OperatorException(
-                FailureKind.RUNTIME,
+        return FailureKind.RUNTIME.error(
                 "read a payload",
                 key.owner(),
                 why + " (" + key.sha256() + ")",

@@ -11,17 +11,9 @@ import java.util.Optional;
  * Removes payloads that no run needs. A run's payloads are written at or after its start, so anything older than a
  * workflow's oldest retained run can be deleted.
  */
-public final class UnneededPayloads {
+public record UnneededPayloads(WorkflowClient client, PayloadStore store) {
     /** Allows for clock skew and for clients storing payloads before the run starts. */
     private static final Duration MARGIN = Duration.ofDays(1);
-
-    private final WorkflowClient client;
-    private final PayloadStore store;
-
-    public UnneededPayloads(WorkflowClient client, PayloadStore store) {
-        this.client = client;
-        this.store = store;
-    }
 
     /** @param now the current time; recently written payloads are always kept */
     public void remove(Instant now) {

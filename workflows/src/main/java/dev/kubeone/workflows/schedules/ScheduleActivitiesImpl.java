@@ -214,7 +214,7 @@ public final class ScheduleActivitiesImpl implements ScheduleActivities {
     }
 
     private static OperatorException refused(String why) {
-        return new OperatorException(FailureKind.REFUSED_BY_GUARD, "update the schedule", "", why, "");
+        return FailureKind.REFUSED_BY_GUARD.error("update the schedule", "", why, "");
     }
 
     /** Empty if the run's cluster has no schedule. */

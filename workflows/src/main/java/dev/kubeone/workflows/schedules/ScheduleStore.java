@@ -1,7 +1,6 @@
 package dev.kubeone.workflows.schedules;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.contract.Names;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -13,21 +12,16 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
-/** Reads and changes schedules on the Temporal server. Its failures are the server's {@link StatusRuntimeException}. */
-public final class ScheduleStore {
+/**
+ * Reads and changes schedules on the Temporal server. Its failures are the server's {@link StatusRuntimeException}.
+ *
+ * @param ids returns the ID of a cluster's schedule
+ */
+public record ScheduleStore(WorkflowClient client, UnaryOperator<String> ids) {
     private static final int ATTEMPTS = 5;
-
-    private final WorkflowClient client;
-    private final UnaryOperator<String> ids;
 
     public ScheduleStore(WorkflowClient client) {
         this(client, Names::schedule);
-    }
-
-    /** @param ids returns the ID of a cluster's schedule */
-    ScheduleStore(WorkflowClient client, UnaryOperator<String> ids) {
-        this.client = client;
-        this.ids = ids;
     }
 
     public String id(String cluster) {
@@ -117,8 +111,7 @@ public final class ScheduleStore {
                 return current;
             }
         }
-        throw new OperatorException(
-                FailureKind.RUNTIME,
+        throw FailureKind.RUNTIME.error(
                 "update the schedule",
                 schedule.cluster(),
                 "the Temporal server dropped " + ATTEMPTS + " updates because of concurrent changes",

@@ -71,8 +71,7 @@ public record StoredSchedule(String cluster, DescribeScheduleResponse descriptio
     Payloads encoded(Object request, String what, String size, String instead) {
         var input = converter.toPayloads(request).orElseThrow();
         if (input.getSerializedSize() > LargePayloads.MOST_INLINE) {
-            throw new OperatorException(
-                    FailureKind.USAGE,
+            throw FailureKind.USAGE.error(
                     what,
                     cluster,
                     size.formatted(input.getSerializedSize() / 1_000) + ", and the limit of a schedule is "

@@ -22,17 +22,11 @@ import java.util.stream.Stream;
  * Finds out whether a schedule of an earlier release is outdated. The workers of those releases did not mark schedules, so
  * the only evidence is the runs that the server still retains.
  */
-final class UntrackedRuns {
+record UntrackedRuns(WorkflowClient client) {
     private static final Set<String> NOT_STEPS = Stream.of(ObservationActivities.class, ScheduleActivities.class)
             .flatMap(type -> POJOActivityInterfaceMetadata.newInstance(type).getMethodsMetadata().stream())
             .map(POJOActivityMethodMetadata::getActivityTypeName)
             .collect(Collectors.toUnmodifiableSet());
-
-    private final WorkflowClient client;
-
-    UntrackedRuns(WorkflowClient client) {
-        this.client = client;
-    }
 
     /** Describes the last run that changed the cluster since the schedule was created, if its manifest differs. */
     Optional<String> superseding(StoredSchedule schedule) {

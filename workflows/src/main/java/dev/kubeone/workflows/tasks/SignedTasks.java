@@ -154,8 +154,7 @@ public final class SignedTasks {
     }
 
     private static OperatorException refused(WorkflowExecution run, String why) {
-        return new OperatorException(
-                FailureKind.CREDENTIALS,
+        return FailureKind.CREDENTIALS.error(
                 "verify the run's history",
                 run.getWorkflowId(),
                 why,

@@ -10,15 +10,9 @@ import java.util.Optional;
  * Signatures that were added to open runs which had started without one. Such a signature is the header of a {@code sign}
  * update in the run's own history, and is valid for that run only.
  */
-public final class LateSignatures {
+public record LateSignatures(WorkflowClient client) {
     /** The name of the update. */
     public static final String UPDATE = "sign";
-
-    private final WorkflowClient client;
-
-    public LateSignatures(WorkflowClient client) {
-        this.client = client;
-    }
 
     /** Whether a run has no signature at all: neither its start, nor the firing that started it, nor a late one. */
     public boolean unsigned(String workflow, String run) {

@@ -17,23 +17,16 @@ import java.util.Optional;
  *
  * <p>A backup schedule always keeps its administrator's signature. When a successful run replaces its manifest, a worker
  * vouches for the new input under that signature.
+ *
+ * @param signatures empty for a worker that checks none
  */
-public final class ScheduleProofs {
+public record ScheduleProofs(Optional<Signatures> signatures, Vouchers vouchers) {
     static final String BACKUP_TYPE = "ScheduledBackupWorkflow";
 
     /** The role does not depend on the input. */
     static final Role BACKUP_ROLE = WorkflowTypes.SCHEDULED_BACKUP.roleOf(null);
 
     private static final String VOUCHER = "kubeone-voucher";
-
-    private final Optional<Signatures> signatures;
-    private final Vouchers vouchers;
-
-    /** @param signatures empty for a worker that checks none */
-    public ScheduleProofs(Optional<Signatures> signatures, Vouchers vouchers) {
-        this.signatures = signatures;
-        this.vouchers = vouchers;
-    }
 
     /**
      * The header and input with which a schedule starts its firings.

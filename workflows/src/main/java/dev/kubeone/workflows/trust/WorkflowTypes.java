@@ -21,29 +21,14 @@ import dev.kubeone.model.pki.CertificatesRequest;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.support.SupportRequest;
 import dev.kubeone.model.tracking.LookupRequest;
-import dev.kubeone.workflows.contract.BackupWorkflow;
-import dev.kubeone.workflows.contract.CertificatesWorkflow;
-import dev.kubeone.workflows.contract.ClientCertificateWorkflow;
 import dev.kubeone.workflows.contract.EtcdDefragmentAllWorkflow;
-import dev.kubeone.workflows.contract.EtcdDefragmentWorkflow;
-import dev.kubeone.workflows.contract.EtcdDisarmWorkflow;
-import dev.kubeone.workflows.contract.EtcdStatusWorkflow;
 import dev.kubeone.workflows.contract.FleetWorkflow;
-import dev.kubeone.workflows.contract.HealthWorkflow;
-import dev.kubeone.workflows.contract.HostKeysWorkflow;
-import dev.kubeone.workflows.contract.ImportWorkflow;
-import dev.kubeone.workflows.contract.KubeconfigWorkflow;
-import dev.kubeone.workflows.contract.LookupWorkflow;
-import dev.kubeone.workflows.contract.MachinesWorkflow;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.NoticeWorkflow;
-import dev.kubeone.workflows.contract.PkiArchiveWorkflow;
-import dev.kubeone.workflows.contract.RehearseWorkflow;
+import dev.kubeone.workflows.contract.QueryContracts;
 import dev.kubeone.workflows.contract.RunContracts;
 import dev.kubeone.workflows.contract.ScheduledBackupWorkflow;
 import dev.kubeone.workflows.contract.ScheduledReconcileWorkflow;
-import dev.kubeone.workflows.contract.SupportWorkflow;
-import dev.kubeone.workflows.contract.WorkerKeyWorkflow;
 import dev.kubeone.workflows.trust.WorkflowDescriptor.Lock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,15 +42,15 @@ public final class WorkflowTypes {
     private static final List<WorkflowDescriptor<?>> DECLARED = new ArrayList<>();
 
     public static final WorkflowDescriptor<Void> WORKER_KEY =
-            declare(WorkerKeyWorkflow.class, Void.class, "worker-key", Role.VIEW, Duration.ofMinutes(2));
+            declare(QueryContracts.WorkerKeyWorkflow.class, Void.class, "worker-key", Role.VIEW, Duration.ofMinutes(2));
 
     /** It returns what the histories of runs show too. */
-    public static final WorkflowDescriptor<LookupRequest> LOOKUP =
-            declare(LookupWorkflow.class, LookupRequest.class, "lookup", Role.VIEW, Duration.ofMinutes(2));
+    public static final WorkflowDescriptor<LookupRequest> LOOKUP = declare(
+            QueryContracts.LookupWorkflow.class, LookupRequest.class, "lookup", Role.VIEW, Duration.ofMinutes(2));
 
     /** A worker checks 50 hosts at a time, and waits ten seconds for one that is unreachable. */
     public static final WorkflowDescriptor<HealthRequest> HEALTH = declare(
-            HealthWorkflow.class,
+            QueryContracts.HealthWorkflow.class,
             HealthRequest.class,
             "health",
             always(Role.VIEW),
@@ -73,14 +58,22 @@ public final class WorkflowTypes {
                     .plusMillis(250L * request.manifest().hosts().size()),
             always(Lock.NONE));
 
-    public static final WorkflowDescriptor<RehearsalRequest> REHEARSE =
-            declare(RehearseWorkflow.class, RehearsalRequest.class, "rehearsal", Role.VIEW, Duration.ofMinutes(10));
+    public static final WorkflowDescriptor<RehearsalRequest> REHEARSE = declare(
+            QueryContracts.RehearseWorkflow.class,
+            RehearsalRequest.class,
+            "rehearsal",
+            Role.VIEW,
+            Duration.ofMinutes(10));
 
     public static final WorkflowDescriptor<CertificatesRequest> CERTIFICATES = declare(
-            CertificatesWorkflow.class, CertificatesRequest.class, "certificates", Role.VIEW, Duration.ofMinutes(5));
+            QueryContracts.CertificatesWorkflow.class,
+            CertificatesRequest.class,
+            "certificates",
+            Role.VIEW,
+            Duration.ofMinutes(5));
 
     public static final WorkflowDescriptor<HostKeysRequest> HOST_KEYS = declare(
-            HostKeysWorkflow.class,
+            QueryContracts.HostKeysWorkflow.class,
             HostKeysRequest.class,
             "host-keys",
             request -> request.confirmed().isEmpty() ? Role.VIEW : Role.OPERATE,
@@ -88,38 +81,50 @@ public final class WorkflowTypes {
             always(Lock.NONE));
 
     public static final WorkflowDescriptor<MachinesRequest> MACHINES = declare(
-            MachinesWorkflow.class,
+            QueryContracts.MachinesWorkflow.class,
             MachinesRequest.class,
             "machines",
             request -> request.change() == MachinesRequest.Change.NONE ? Role.VIEW : Role.OPERATE,
             always(Duration.ofMinutes(2)),
             request -> request.change() == MachinesRequest.Change.NONE ? Lock.NONE : Lock.MACHINES);
 
-    public static final WorkflowDescriptor<KubeconfigRequest> KUBECONFIG =
-            declare(KubeconfigWorkflow.class, KubeconfigRequest.class, "kubeconfig", Role.ADMIN, Duration.ofMinutes(2));
+    public static final WorkflowDescriptor<KubeconfigRequest> KUBECONFIG = declare(
+            QueryContracts.KubeconfigWorkflow.class,
+            KubeconfigRequest.class,
+            "kubeconfig",
+            Role.ADMIN,
+            Duration.ofMinutes(2));
 
     public static final WorkflowDescriptor<ClientCertificateRequest> CLIENT_CERTIFICATE = declare(
-            ClientCertificateWorkflow.class,
+            QueryContracts.ClientCertificateWorkflow.class,
             ClientCertificateRequest.class,
             "client-certificate",
             Role.ADMIN,
             Duration.ofMinutes(2));
 
     public static final WorkflowDescriptor<PkiArchiveRequest> PKI_ARCHIVE = declare(
-            PkiArchiveWorkflow.class, PkiArchiveRequest.class, "pki-archive", Role.ADMIN, Duration.ofMinutes(2));
+            QueryContracts.PkiArchiveWorkflow.class,
+            PkiArchiveRequest.class,
+            "pki-archive",
+            Role.ADMIN,
+            Duration.ofMinutes(2));
 
     /** Redaction cannot recognize every secret in a journal. */
-    public static final WorkflowDescriptor<SupportRequest> SUPPORT =
-            declare(SupportWorkflow.class, SupportRequest.class, "support", Role.ADMIN, Duration.ofMinutes(4));
+    public static final WorkflowDescriptor<SupportRequest> SUPPORT = declare(
+            QueryContracts.SupportWorkflow.class, SupportRequest.class, "support", Role.ADMIN, Duration.ofMinutes(4));
 
-    public static final WorkflowDescriptor<ImportRequest> IMPORT =
-            declare(ImportWorkflow.class, ImportRequest.class, "import", Role.ADMIN, Duration.ofMinutes(5));
+    public static final WorkflowDescriptor<ImportRequest> IMPORT = declare(
+            QueryContracts.ImportWorkflow.class, ImportRequest.class, "import", Role.ADMIN, Duration.ofMinutes(5));
 
-    public static final WorkflowDescriptor<EtcdStatusRequest> ETCD_STATUS =
-            declare(EtcdStatusWorkflow.class, EtcdStatusRequest.class, "etcd-status", Role.VIEW, Duration.ofMinutes(2));
+    public static final WorkflowDescriptor<EtcdStatusRequest> ETCD_STATUS = declare(
+            QueryContracts.EtcdStatusWorkflow.class,
+            EtcdStatusRequest.class,
+            "etcd-status",
+            Role.VIEW,
+            Duration.ofMinutes(2));
 
     public static final WorkflowDescriptor<DisarmRequest> ETCD_DISARM = declare(
-            EtcdDisarmWorkflow.class,
+            QueryContracts.EtcdDisarmWorkflow.class,
             DisarmRequest.class,
             "etcd-disarm",
             request -> request.force() ? Role.ADMIN : Role.OPERATE,
@@ -127,7 +132,7 @@ public final class WorkflowTypes {
             always(Lock.NONE));
 
     public static final WorkflowDescriptor<DefragmentRequest> ETCD_DEFRAGMENT = declare(
-            EtcdDefragmentWorkflow.class,
+            QueryContracts.EtcdDefragmentWorkflow.class,
             DefragmentRequest.class,
             "etcd-defragment",
             WorkflowTypes::toDefragment,
@@ -144,7 +149,7 @@ public final class WorkflowTypes {
             always(Lock.DEFRAGMENTATION));
 
     public static final WorkflowDescriptor<BackupRequest> BACKUP = declare(
-            BackupWorkflow.class,
+            QueryContracts.BackupWorkflow.class,
             BackupRequest.class,
             "backup",
             WorkflowTypes::forBackups,

@@ -10,8 +10,8 @@ import dev.kubeone.model.backup.BackupRequest.Action;
 import dev.kubeone.model.backup.ScheduledBackup;
 import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.workflows.contract.BackupActivities;
-import dev.kubeone.workflows.contract.BackupWorkflow;
-import dev.kubeone.workflows.orchestration.BackupWorkflowImpl;
+import dev.kubeone.workflows.contract.QueryContracts;
+import dev.kubeone.workflows.orchestration.QueryWorkflows.BackupWorkflowImpl;
 import io.temporal.activity.Activity;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.client.WorkflowOptions;
@@ -99,8 +99,8 @@ class TransferTest {
                 .setWorkflowId("transfer")
                 .setTaskQueue("queue")
                 .build();
-        var workflow =
-                WorkflowStub.fromTyped(temporal.getWorkflowClient().newWorkflowStub(BackupWorkflow.class, options));
+        var workflow = WorkflowStub.fromTyped(
+                temporal.getWorkflowClient().newWorkflowStub(QueryContracts.BackupWorkflow.class, options));
         workflow.start(BackupRequest.of(Action.DOWNLOAD, "demo", "b", List.of()));
         return workflow;
     }

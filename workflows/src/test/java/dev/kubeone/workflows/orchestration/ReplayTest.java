@@ -10,6 +10,7 @@ import dev.kubeone.workflows.connection.WorkflowJson;
 import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunContracts.InstallWorkflow;
 import dev.kubeone.workflows.orchestration.QueryWorkflows.CertificatesWorkflowImpl;
+import dev.kubeone.workflows.orchestration.QueryWorkflows.KubeconfigWorkflowImpl;
 import dev.kubeone.workflows.orchestration.QueryWorkflows.WorkerKeyWorkflowImpl;
 import dev.kubeone.workflows.orchestration.RunWorkflows.ApplyWorkflowImpl;
 import dev.kubeone.workflows.orchestration.RunWorkflows.InstallWorkflowImpl;

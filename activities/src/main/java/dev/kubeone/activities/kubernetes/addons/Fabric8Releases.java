@@ -6,7 +6,6 @@ import dev.kubeone.activities.kubernetes.api.ApiCalls;
 import dev.kubeone.activities.kubernetes.objects.Metadata;
 import dev.kubeone.helm.HelmClient;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.kubernetes.Pruned;
 import dev.kubeone.steps.kubernetes.Releases;
 import dev.kubeone.steps.kubernetes.Releases.Transfers;
@@ -87,8 +86,8 @@ public record Fabric8Releases(ApiCalls api) implements Releases {
     /** Another client may have started since {@link #heldBy}; the next attempt waits for it. */
     private static void requireOurs(Revision unfinished, String what) {
         if (!unfinished.isOurs()) {
-            throw new OperatorException(
-                    FailureKind.KUBERNETES_API, what, "", holder(unfinished), "retry when that operation has finished");
+            throw FailureKind.KUBERNETES_API.error(
+                    what, "", holder(unfinished), "retry when that operation has finished");
         }
     }
 

@@ -4,6 +4,7 @@ import dev.kubeone.activities.kubernetes.api.ApiRelay;
 import dev.kubeone.activities.kubernetes.api.KubeconfigTexts;
 import dev.kubeone.helm.HelmClient;
 import dev.kubeone.helm.HelmFailedException;
+import dev.kubeone.model.threads.Daemons;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import java.net.URI;
@@ -24,8 +25,7 @@ final class HelmCall {
         var call = new HelmCall(new ApiRelay(URI.create(config.getMasterUrl())));
         var helm = new HelmClient(KubeconfigTexts.of(
                 new ConfigBuilder(config).withMasterUrl(call.relay.url()).build()));
-        var thread = new Thread(() -> call.run(helm, command), "helm");
-        thread.setDaemon(true);
+        var thread = new Daemons("helm").newThread(() -> call.run(helm, command));
         thread.setUncaughtExceptionHandler((failed, e) -> call.error.completeExceptionally(e));
         thread.start();
         return call;

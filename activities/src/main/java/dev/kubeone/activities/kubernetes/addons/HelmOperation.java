@@ -146,7 +146,7 @@ final class HelmOperation implements Releases.Operation {
     }
 
     private OperatorException failure(FailureKind kind, String why, String next) {
-        return new OperatorException(kind, what, "", caller.redactor().redact(why), next);
+        return kind.error(what, "", caller.redactor().redact(why), next);
     }
 
     /** An interrupted attempt leaves its revision to the next one, which may be running already. */

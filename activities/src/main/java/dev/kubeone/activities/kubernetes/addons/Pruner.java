@@ -18,19 +18,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Deletes objects that are no longer wanted, except those with user data. Every path that prunes uses it. */
-final class Pruner {
+/**
+ * Deletes objects that are no longer wanted, except those with user data. Every path that prunes uses it.
+ *
+ * @param deleteData objects that may be deleted with their data
+ */
+record Pruner(KubernetesClient client, Set<String> deleteData) {
     /** On objects that were kept for their data; they belong to no set. */
     static final String KEPT_LABEL = "kubeone.io/kept";
-
-    private final KubernetesClient client;
-    private final Set<String> deleteData;
-
-    /** @param deleteData objects that may be deleted with their data */
-    Pruner(KubernetesClient client, Set<String> deleteData) {
-        this.client = client;
-        this.deleteData = deleteData;
-    }
 
     /** @param contents see {@link Leftover#contents()} */
     record Decision(HasMetadata object, Fate fate, String contents) {

@@ -13,33 +13,16 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 
 /** The install or upgrade of a release. */
-final class ReleaseDeployment implements HelmOperation.Work {
+record ReleaseDeployment(
+        Release release,
+        HelmChart chart,
+        String digest,
+        Transfers transfers,
+        List<Revision> earlier,
+        boolean installs,
+        Adoption adoption)
+        implements HelmOperation.Work {
     private static final String RECREATED = "before-hook-creation";
-
-    private final Release release;
-    private final HelmChart chart;
-    private final String digest;
-    private final Transfers transfers;
-    private final List<Revision> earlier;
-    private final boolean installs;
-    private final Adoption adoption;
-
-    private ReleaseDeployment(
-            Release release,
-            HelmChart chart,
-            String digest,
-            Transfers transfers,
-            List<Revision> earlier,
-            boolean installs,
-            Adoption adoption) {
-        this.release = release;
-        this.chart = chart;
-        this.digest = digest;
-        this.transfers = transfers;
-        this.earlier = earlier;
-        this.installs = installs;
-        this.adoption = adoption;
-    }
 
     /** Prepares the cluster for the Helm operation. No revision may be unfinished. */
     static ReleaseDeployment prepare(
@@ -98,11 +81,6 @@ final class ReleaseDeployment implements HelmOperation.Work {
     @Override
     public int revision() {
         return installs ? 1 : earlier.get(earlier.size() - 1).number() + 1;
-    }
-
-    @Override
-    public boolean installs() {
-        return installs;
     }
 
     @Override

@@ -27,20 +27,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps Helm from deleting user data and the objects of addons, and prunes in its place. */
-final class ReleasePruning {
+record ReleasePruning(KubernetesClient client, Set<String> deleteData) {
     private static final Logger LOG = LoggerFactory.getLogger(ReleasePruning.class);
     /** The kind of a document that cannot be parsed is unknown, so it is kept if it mentions one of these anywhere. */
     private static final Set<String> DATA_KINDS = Set.of("PersistentVolume", "Namespace", "CustomResourceDefinition");
 
     private static final Set<String> HELM_MANAGERS = Set.of("java", "helm");
-
-    private final KubernetesClient client;
-    private final Set<String> deleteData;
-
-    ReleasePruning(KubernetesClient client, Set<String> deleteData) {
-        this.client = client;
-        this.deleteData = deleteData;
-    }
 
     /** Before an upgrade. The chart may no longer contain these objects, and Helm would delete them. */
     void protect(String release, List<Revision> current, Set<String> wantedByAddons) {

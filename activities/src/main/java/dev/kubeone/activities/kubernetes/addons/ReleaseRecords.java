@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The Secrets in which Helm keeps a release, one for each revision. */
-public final class ReleaseRecords {
+public record ReleaseRecords(KubernetesClient client, String namespace, String name) {
     /** On a revision that a step is working on. Annotations, because Helm copies labels to the next revision. */
     static final String RUN = "kubeone.io/run";
 
@@ -28,16 +28,6 @@ public final class ReleaseRecords {
     private static final String DIGEST = "kubeone.io/release-digest";
     private static final String HELM = "owner";
     private static final int KEPT = 5;
-
-    private final KubernetesClient client;
-    private final String namespace;
-    private final String name;
-
-    ReleaseRecords(KubernetesClient client, String namespace, String name) {
-        this.client = client;
-        this.namespace = namespace;
-        this.name = name;
-    }
 
     /** @param key {@code namespace/name} */
     static ReleaseRecords of(KubernetesClient client, String key) {

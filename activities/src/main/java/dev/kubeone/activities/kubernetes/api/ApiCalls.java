@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Calls the Kubernetes API with a time limit, and translates failures into errors for the operator. */
-public final class ApiCalls {
+public record ApiCalls(ApiConnection connection) {
     /** The limit for all requests of one call combined, including an addon with many objects. */
     private static final Duration LONGEST = Duration.ofMinutes(2);
 
@@ -36,12 +36,6 @@ public final class ApiCalls {
 
     /** Guards against cycles in the chain of causes. */
     private static final int MOST_CAUSES = 20;
-
-    private final ApiConnection connection;
-
-    public ApiCalls(ApiConnection connection) {
-        this.connection = connection;
-    }
 
     /**
      * Runs the call and returns its result.

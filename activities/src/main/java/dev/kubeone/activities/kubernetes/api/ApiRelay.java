@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes.api;
 
+import dev.kubeone.model.threads.Daemons;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -139,8 +140,6 @@ public final class ApiRelay implements AutoCloseable {
     }
 
     private static void start(Runnable work) {
-        var thread = new Thread(work, "helm-relay");
-        thread.setDaemon(true);
-        thread.start();
+        new Daemons("helm-relay").start(work);
     }
 }

@@ -1,5 +1,6 @@
 package dev.kubeone.activities.kubernetes.api;
 
+import dev.kubeone.model.threads.Daemons;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -12,11 +13,8 @@ import java.util.function.Supplier;
  * indefinitely for the body, even on a dead connection.
  */
 public final class TimeLimit {
-    private static final ScheduledExecutorService CLOCK = Executors.newSingleThreadScheduledExecutor(task -> {
-        var thread = new Thread(task, "api-limits");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ScheduledExecutorService CLOCK =
+            Executors.newSingleThreadScheduledExecutor(new Daemons("api-limits"));
 
     private final Duration longest;
     private final Thread caller = Thread.currentThread();

@@ -16,7 +16,7 @@ import java.util.Map;
  * Manages bootstrap tokens as Secrets, so that they never appear on a command line. The format is described in
  * "Authenticating with Bootstrap Tokens" in the Kubernetes documentation.
  */
-final class BootstrapTokens {
+record BootstrapTokens(KubernetesClient client) {
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789";
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -28,12 +28,6 @@ final class BootstrapTokens {
             "system:node-bootstrapper",
             "kubeadm:node-autoapprove-bootstrap",
             "system:certificates.k8s.io:certificatesigningrequests:nodeclient");
-
-    private final KubernetesClient client;
-
-    BootstrapTokens(KubernetesClient client) {
-        this.client = client;
-    }
 
     /** Creates a token, and recreates any missing role bindings that a host needs to join with it. */
     Secret create(Duration lifetime) {

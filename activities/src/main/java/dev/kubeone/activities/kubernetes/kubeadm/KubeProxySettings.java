@@ -24,18 +24,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Manages the kube-proxy configuration that kubeadm stores in a ConfigMap. */
-final class KubeProxySettings {
+record KubeProxySettings(KubernetesClient client) {
     static final String NAME = "kube-proxy";
     private static final String KEY = "config.conf";
 
     /** Pods read their configuration only at startup. Changing this annotation replaces them. */
     private static final String DIGEST = "kubeone.io/configuration";
-
-    private final KubernetesClient client;
-
-    KubeProxySettings(KubernetesClient client) {
-        this.client = client;
-    }
 
     List<Difference> differences(Map<String, Object> wanted) {
         var text = configuration();

@@ -24,17 +24,11 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** Reads MachineDeployments, their machines and the machines' nodes. */
-final class MachineReading {
+record MachineReading(KubernetesClient client) {
     private static final List<String> BEFORE_INSTANCE = List.of("BootstrapConfigReady", "InfrastructureReady");
 
     /** The suffix of the transient event that reports that a machine's bootstrap configuration is being generated. */
     private static final String COMING = "is not ready yet";
-
-    private final KubernetesClient client;
-
-    MachineReading(KubernetesClient client) {
-        this.client = client;
-    }
 
     /**
      * Lists the MachineDeployments of machine-controller first, then those of Cluster API. Skips APIs that are not

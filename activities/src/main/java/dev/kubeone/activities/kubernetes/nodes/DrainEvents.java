@@ -11,17 +11,11 @@ import java.time.temporal.ChronoUnit;
 /**
  * Creates events on pods that block a drain, so that their owners see them in {@code kubectl describe} and in alerts.
  */
-final class DrainEvents {
+record DrainEvents(KubernetesClient client) {
     private static final int CONFLICT = 409;
 
     /** The API server's length limit. */
     private static final int LONGEST_NOTE = 1000;
-
-    private final KubernetesClient client;
-
-    DrainEvents(KubernetesClient client) {
-        this.client = client;
-    }
 
     /** Creates at most one event per pod and node. */
     void warn(String node, NodePod pod, String why) {

@@ -10,17 +10,11 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.stream.Collectors;
 
 /** Evicts and deletes pods. A UID precondition protects a newer pod with the same name. */
-final class Evictions {
+record Evictions(KubernetesClient client) {
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int SERVER_ERROR = 500;
-
-    private final KubernetesClient client;
-
-    Evictions(KubernetesClient client) {
-        this.client = client;
-    }
 
     Eviction evict(NodePod pod) {
         var eviction = new EvictionBuilder()

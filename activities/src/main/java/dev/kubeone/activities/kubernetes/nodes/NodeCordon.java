@@ -15,15 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Cordons and uncordons a node, and records in annotations which drain cordoned it. */
-final class NodeCordon {
-    private final KubernetesClient client;
-    private final String name;
-
-    NodeCordon(KubernetesClient client, String name) {
-        this.client = client;
-        this.name = name;
-    }
-
+record NodeCordon(KubernetesClient client, String name) {
     Cordon close(String drain) {
         return ConflictRetry.change(() -> {
             var node = client.nodes().withName(name).require();

@@ -13,15 +13,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Sets labels, annotations and taints of one node. */
-public final class NodeMetadataEdit {
-    private final KubernetesClient client;
-    private final String name;
-
-    public NodeMetadataEdit(KubernetesClient client, String name) {
-        this.client = client;
-        this.name = name;
-    }
-
+public record NodeMetadataEdit(KubernetesClient client, String name) {
     public boolean set(Map<String, String> labels, Map<String, String> annotations, @Nullable List<Taint> taints) {
         return ConflictRetry.change(() -> {
             var node = client.nodes().withName(name).require();

@@ -65,8 +65,7 @@ record ServingRequests(KubernetesClient client) {
     }
 
     private static void refuse(String node, String excess) {
-        throw new OperatorException(
-                FailureKind.MANIFEST,
+        throw FailureKind.MANIFEST.error(
                 "approve the kubelet serving certificate",
                 node,
                 "the kubelet requested " + excess + ", which is not in the manifest for this host",

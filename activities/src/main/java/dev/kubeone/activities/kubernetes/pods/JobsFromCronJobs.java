@@ -1,7 +1,6 @@
 package dev.kubeone.activities.kubernetes.pods;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.kubernetes.pods.KubernetesJobRun;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -12,19 +11,11 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Creates Jobs from CronJob templates, like {@code kubectl create job --from}. */
-final class JobsFromCronJobs {
+record JobsFromCronJobs(KubernetesClient client, String namespace) {
     /** How long finished Jobs are retained for troubleshooting before Kubernetes deletes them. */
     private static final int KEPT_SECONDS = 86_400;
 
     private static final int MOST = 100;
-
-    private final KubernetesClient client;
-    private final String namespace;
-
-    JobsFromCronJobs(KubernetesClient client, String namespace) {
-        this.client = client;
-        this.namespace = namespace;
-    }
 
     /** Attaches to the first Job in a numbered sequence that has not failed, and creates it if it does not exist. */
     KubernetesJobRun start(String cronJob, String name, UnaryOperator<Job> change) {
@@ -39,8 +30,7 @@ final class JobsFromCronJobs {
                 return run;
             }
         }
-        throw new OperatorException(
-                FailureKind.KUBERNETES_API,
+        throw FailureKind.KUBERNETES_API.error(
                 "start a Job from CronJob " + namespace + "/" + cronJob,
                 "",
                 MOST + " Jobs for this gate have already failed",
@@ -87,8 +77,7 @@ final class JobsFromCronJobs {
                 .withName(name)
                 .get();
         if (found == null) {
-            throw new OperatorException(
-                    FailureKind.WAITING_FOR_DECISION,
+            throw FailureKind.WAITING_FOR_DECISION.error(
                     "start a Job from CronJob " + namespace + "/" + name,
                     "",
                     "the CronJob does not exist",

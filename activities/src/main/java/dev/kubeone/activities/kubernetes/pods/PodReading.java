@@ -22,15 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads pods of nodes and the budgets that protect them. */
-public final class PodReading {
+public record PodReading(KubernetesClient client) {
     private static final String MIRROR = "kubernetes.io/config.mirror";
     private static final String TEMPLATE = "pod-template-hash";
-
-    private final KubernetesClient client;
-
-    public PodReading(KubernetesClient client) {
-        this.client = client;
-    }
 
     public List<NodePod> podsOn(String node) {
         return client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems().stream()

@@ -16,14 +16,8 @@ import java.util.stream.Stream;
 /**
  * Manages one small pod per node, whose network namespace is used to run checks. The pods need only the sandbox image.
  */
-public final class ProbePods {
+public record ProbePods(KubernetesClient client) {
     private static final int GONE_SECONDS = 30;
-
-    private final KubernetesClient client;
-
-    ProbePods(KubernetesClient client) {
-        this.client = client;
-    }
 
     static Pod pod(String node, String image) {
         return new PodBuilder()

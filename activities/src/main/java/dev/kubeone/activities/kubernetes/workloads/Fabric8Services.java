@@ -2,7 +2,6 @@ package dev.kubeone.activities.kubernetes.workloads;
 
 import dev.kubeone.activities.kubernetes.api.ApiCalls;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.kubernetes.ServiceQueries;
 import dev.kubeone.steps.kubernetes.ServiceUrl;
 import java.util.List;
@@ -22,8 +21,7 @@ public record Fabric8Services(ApiCalls api) implements ServiceQueries {
             var found =
                     client.services().inNamespace(namespace).withName(service).get();
             if (found == null) {
-                throw new OperatorException(
-                        FailureKind.KUBERNETES_API,
+                throw FailureKind.KUBERNETES_API.error(
                         "look up service " + service,
                         "",
                         "service " + namespace + "/" + service + " does not exist",

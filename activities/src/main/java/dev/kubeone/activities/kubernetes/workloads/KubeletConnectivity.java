@@ -13,17 +13,11 @@ import java.util.Optional;
  * Checks whether the API servers can reach the kubelets. A node remains Ready if they cannot, because the kubelet
  * reports its status itself. The API servers only connect to it for logs, exec and metrics.
  */
-final class KubeletConnectivity {
+record KubeletConnectivity(KubernetesClient client) {
     private static final int AT_ONCE = 16;
     private static final Duration SOON = Duration.ofSeconds(4);
     /** The timeout of the second attempt, in case the kubelet is only busy. */
     private static final Duration LATE = Duration.ofSeconds(10);
-
-    private final KubernetesClient client;
-
-    KubeletConnectivity(KubernetesClient client) {
-        this.client = client;
-    }
 
     /** Returns one symptom for each node whose kubelet does not respond. */
     List<Symptom> missing(List<String> nodes) {

@@ -9,14 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Sends requests to Services through the API server proxy. */
-final class ServiceProxyClient {
+record ServiceProxyClient(KubernetesClient client) {
     private static final int SECONDS = 10;
-
-    private final KubernetesClient client;
-
-    ServiceProxyClient(KubernetesClient client) {
-        this.client = client;
-    }
 
     int status(ServiceUrl service) {
         var http = client.getHttpClient();

@@ -16,13 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds admission webhooks that block cluster operations. */
-final class WebhookReading {
-    private final KubernetesClient client;
-
-    WebhookReading(KubernetesClient client) {
-        this.client = client;
-    }
-
+record WebhookReading(KubernetesClient client) {
     private record Webhook(
             String name,
             String of,

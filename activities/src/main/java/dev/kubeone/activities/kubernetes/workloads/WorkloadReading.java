@@ -26,15 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the availability of workloads. */
-final class WorkloadReading {
+record WorkloadReading(KubernetesClient client) {
     /** A pod that has been unready for less than this may still recover and is not reported. */
     private static final Duration COMES_BACK = Duration.ofMinutes(1);
-
-    private final KubernetesClient client;
-
-    WorkloadReading(KubernetesClient client) {
-        this.client = client;
-    }
 
     List<Workload> workloads() {
         var deployments = Pages.of(client.apps().deployments().inAnyNamespace())

@@ -1,7 +1,6 @@
 package dev.kubeone.steps.addons.objects;
 
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.FileBundle;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -31,8 +30,8 @@ final class AddonBundles {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(bundle.bytes()))) {
             return files(unzipped(in));
         } catch (IOException e) {
-            throw new OperatorException(
-                    FailureKind.MANIFEST, "unpack the addons", "", "the bundle is corrupt", "start the run again", e);
+            throw FailureKind.MANIFEST.error(
+                    "unpack the addons", "", "the bundle is corrupt", "start the run again", e);
         }
     }
 

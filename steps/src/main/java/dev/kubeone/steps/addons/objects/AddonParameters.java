@@ -8,7 +8,6 @@ import dev.kubeone.model.secret.FreeValue.Place;
 import dev.kubeone.steps.secrets.Secrets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -16,13 +15,6 @@ import java.util.stream.Stream;
 /** Resolves the template parameters of addons. */
 final class AddonParameters {
     private AddonParameters() {}
-
-    /** Returns the manifest entry of an addon. */
-    static Optional<Addons.Addon> named(Addons addons, String name) {
-        return addons.addons().stream()
-                .filter(addon -> addon.name().equals(name))
-                .findFirst();
-    }
 
     /**
      * Merges the global parameters, the addon's parameters from the credentials file, and those from the manifest.

@@ -109,8 +109,7 @@ record Rendering(
     }
 
     private static OperatorException bad(String what, String path, RuntimeException e) {
-        return new OperatorException(
-                FailureKind.MANIFEST,
+        return FailureKind.MANIFEST.error(
                 what,
                 path,
                 String.valueOf(e.getMessage()),

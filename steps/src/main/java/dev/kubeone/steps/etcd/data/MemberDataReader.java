@@ -3,7 +3,6 @@ package dev.kubeone.steps.etcd.data;
 import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.Hosts;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.steps.etcd.report.ListEntry;
 import dev.kubeone.steps.etcd.report.MemberReport;
 import dev.kubeone.steps.etcd.report.StatusResponse;
@@ -56,7 +55,7 @@ public final class MemberDataReader {
                                             .run(command))));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(FailureKind.RUNTIME, "check etcd", "", "the worker is stopping", "retry", e);
+            throw FailureKind.RUNTIME.error("check etcd", "", "the worker is stopping", "retry", e);
         }
     }
 

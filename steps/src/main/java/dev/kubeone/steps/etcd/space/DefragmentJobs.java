@@ -80,7 +80,7 @@ public final class DefragmentJobs {
                         WHAT,
                         member.host(),
                         new CommandResult(result.exitCode(), "", String.join("\n", result.tail())));
-                throw new OperatorException(FailureKind.ETCD, WHAT, member.host(), failure.why(), failure.next());
+                throw FailureKind.ETCD.error(WHAT, member.host(), failure.why(), failure.next());
             }
         } catch (HostException e) {
             throw new OperatorException(HostFailures.of(WHAT, e), e);

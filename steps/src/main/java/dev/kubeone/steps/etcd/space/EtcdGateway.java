@@ -46,7 +46,7 @@ public final class EtcdGateway {
                     .status(cluster);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new OperatorException(FailureKind.RUNTIME, "check etcd", "", "the worker is stopping", "retry", e);
+            throw FailureKind.RUNTIME.error("check etcd", "", "the worker is stopping", "retry", e);
         }
     }
 
@@ -83,8 +83,7 @@ public final class EtcdGateway {
         if (!request.harmless().isEmpty() && error.contains(request.harmless())) {
             return false;
         }
-        throw new OperatorException(
-                FailureKind.ETCD,
+        throw FailureKind.ETCD.error(
                 request.what(),
                 member.host(),
                 error.isEmpty()
@@ -114,8 +113,7 @@ public final class EtcdGateway {
                 return result.stdout();
             }
             var failure = ScriptReport.failure(request.what(), member.host(), result);
-            throw new OperatorException(
-                    FailureKind.ETCD, failure.what(), failure.where(), failure.why(), failure.next());
+            throw FailureKind.ETCD.error(failure.what(), failure.where(), failure.why(), failure.next());
         } catch (HostException e) {
             throw new OperatorException(HostFailures.of(request.what(), e), e);
         }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Compacts, defragments and disarms etcd without the Kubernetes API. Every method checks the members' current state
  * first, can be repeated, and reports failures as an {@link OperatorException}.
  */
-public final class EtcdMaintainer {
+public record EtcdMaintainer(EtcdGateway gateway, DefragmentJobs jobs, Progress progress) {
     private static final Duration SHORT = Duration.ofSeconds(15);
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final Duration RECOVERY = Duration.ofMinutes(2);
@@ -32,16 +32,6 @@ public final class EtcdMaintainer {
     /** Outside the API server's prefix, {@code /registry}. */
     private static final String PROBE_KEY =
             Base64.getEncoder().encodeToString("/kubeone/write-check".getBytes(StandardCharsets.UTF_8));
-
-    private final EtcdGateway gateway;
-    private final DefragmentJobs jobs;
-    private final Progress progress;
-
-    public EtcdMaintainer(EtcdGateway gateway, DefragmentJobs jobs, Progress progress) {
-        this.jobs = jobs;
-        this.gateway = gateway;
-        this.progress = progress;
-    }
 
     static EtcdMaintainer of(StepContext context) {
         var input = context.input();
@@ -143,8 +133,7 @@ public final class EtcdMaintainer {
         var through = status.voters().stream()
                 .filter(member -> !member.role().isEmpty())
                 .min(Comparator.comparing(member -> member.condition().health()))
-                .orElseThrow(() -> new OperatorException(
-                        FailureKind.ETCD,
+                .orElseThrow(() -> FailureKind.ETCD.error(
                         what,
                         "",
                         "no voting member responds: " + status.problems(),

@@ -21,8 +21,7 @@ final class MaintenanceRules {
     static void requireQuorum(EtcdStatus status, String what) {
         var listed = status.listed(what);
         if (status.quorum() != EtcdStatus.Quorum.PRESENT) {
-            throw new OperatorException(
-                    FailureKind.ETCD,
+            throw FailureKind.ETCD.error(
                     what,
                     "",
                     "etcd has lost quorum, which needs " + status.majority() + " of "
@@ -39,8 +38,7 @@ final class MaintenanceRules {
         }
         var healthy = status.healthyLeaderLast();
         if (healthy.isEmpty()) {
-            throw new OperatorException(
-                    FailureKind.ETCD, what, "", "no etcd member is healthy: " + status.problems(), SEE_STATUS);
+            throw FailureKind.ETCD.error(what, "", "no etcd member is healthy: " + status.problems(), SEE_STATUS);
         }
         return healthy;
     }
@@ -50,8 +48,7 @@ final class MaintenanceRules {
                 .filter(alarm -> alarm.type().equals(EtcdAlarm.CORRUPT))
                 .map(EtcdAlarm::member)
                 .collect(Collectors.joining(", "));
-        return new OperatorException(
-                FailureKind.REFUSED_BY_GUARD,
+        return FailureKind.REFUSED_BY_GUARD.error(
                 what,
                 "",
                 "etcd has raised the alarm CORRUPT for " + members + ", which would serve inconsistent data without it",
@@ -60,8 +57,7 @@ final class MaintenanceRules {
 
     static void requireHealthy(MemberStatus member, String what) {
         if (!member.healthy()) {
-            throw new OperatorException(
-                    FailureKind.ETCD,
+            throw FailureKind.ETCD.error(
                     what,
                     member.label(),
                     "the member is not known to be healthy: "
@@ -82,8 +78,7 @@ final class MaintenanceRules {
                 .toList();
         var healthy = others.stream().filter(MemberStatus::healthy).count();
         if (healthy < others.size() && healthy < status.majority()) {
-            throw new OperatorException(
-                    FailureKind.REFUSED_BY_GUARD,
+            throw FailureKind.REFUSED_BY_GUARD.error(
                     what,
                     member.label(),
                     "a quorum needs " + status.majority() + " members, and only " + healthy
@@ -97,8 +92,7 @@ final class MaintenanceRules {
         var space = member.space();
         var needed = space.bytesInUse() + space.bytesInUse() / 10 + WAL_SEGMENT;
         if (space.freeDiskBytes() < needed) {
-            throw new OperatorException(
-                    FailureKind.REFUSED_BY_GUARD,
+            throw FailureKind.REFUSED_BY_GUARD.error(
                     what,
                     member.label(),
                     (space.freeDiskBytes() == 0
@@ -120,8 +114,7 @@ final class MaintenanceRules {
     static void requireBelowQuota(EtcdStatus status, String what) {
         var full = full(status);
         if (!full.isEmpty()) {
-            throw new OperatorException(
-                    FailureKind.WAITING_FOR_DECISION,
+            throw FailureKind.WAITING_FOR_DECISION.error(
                     what,
                     full.get(0).label(),
                     "live data fills the database: after compaction and defragmentation it is "

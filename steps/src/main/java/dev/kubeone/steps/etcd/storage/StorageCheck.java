@@ -8,7 +8,7 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.scripts.Script;
+import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -17,6 +17,7 @@ import java.util.function.BiConsumer;
  * The location of etcd's data. All steps use {@code /var/lib/etcd}, which may be a mount point or a symbolic link, so a
  * member that uses another directory would return to stale data.
  */
+@Uses({"access/api-server-files.sh", "etcd/storage/directory.sh"})
 public final class StorageCheck extends HostCheck<StorageCheck.Facts> {
     public static final StorageCheck STORAGE = new StorageCheck();
 
@@ -35,11 +36,6 @@ public final class StorageCheck extends HostCheck<StorageCheck.Facts> {
     private StorageCheck() {
         super("storage", "etcd's data directory", Facts.class, 30);
         guard(Scope.CONFIGURE, new EtcdVersion());
-    }
-
-    @Override
-    public Script collector() {
-        return super.collector().with("access/api-server-files.sh", "etcd/storage/directory.sh");
     }
 
     public Guard directory() {

@@ -13,7 +13,7 @@ import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
-import dev.kubeone.steps.versions.NoDowngrade;
+import dev.kubeone.steps.versions.VersionGuards;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,7 +23,7 @@ public final class AdoptOperation implements Operation {
     public List<Guard> guards(ClusterView view) {
         var own = Guards.toConfigure(
                 new ClusterExists(),
-                new NoDowngrade(),
+                new VersionGuards.NoDowngrade(),
                 EtcdCheck.ETCD.alarm(),
                 new LostSettings(LostSettings.Extent.NOTHING));
         return Stream.concat(Guards.allHostsObserved(), own.stream()).toList();

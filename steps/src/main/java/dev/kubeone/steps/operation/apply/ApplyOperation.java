@@ -13,7 +13,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.repair.Repair;
 import dev.kubeone.steps.sequence.EndpointChange;
-import dev.kubeone.steps.versions.UpgradeFirst;
+import dev.kubeone.steps.versions.VersionGuards;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -52,7 +52,8 @@ public final class ApplyOperation implements Operation {
     /** A change of the endpoint would precede the upgrade. */
     @Override
     public boolean acceptsOldRelease(ClusterView view) {
-        return !UpgradeFirst.inManifest(view) && PreviousEndpoints.of(view).isEmpty();
+        return !VersionGuards.UpgradeFirst.inManifest(view)
+                && PreviousEndpoints.of(view).isEmpty();
     }
 
     @Override

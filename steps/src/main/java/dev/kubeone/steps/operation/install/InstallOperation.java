@@ -5,15 +5,15 @@ import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.losses.LostSettings;
 import dev.kubeone.steps.losses.NewerComponents;
-import dev.kubeone.steps.network.PodNetworkPlanned;
+import dev.kubeone.steps.network.NetworkGuards;
+import dev.kubeone.steps.nodes.IdentityGuards;
 import dev.kubeone.steps.nodes.Quarantine;
-import dev.kubeone.steps.nodes.RenamedHosts;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.repair.RepairFirst;
-import dev.kubeone.steps.versions.SameVersion;
+import dev.kubeone.steps.versions.VersionGuards;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class InstallOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
-        return guards(new SameVersion(), new RepairFirst());
+        return guards(new VersionGuards.SameVersion(), new RepairFirst());
     }
 
     @Override
@@ -39,9 +39,9 @@ public final class InstallOperation implements Operation {
     /** The guards for adding hosts, preceded by others. */
     public static List<Guard> guards(Guard... first) {
         var own = Stream.of(
-                new RenamedHosts(false),
+                new IdentityGuards.RenamedHosts(false),
                 EtcdCheck.ETCD.alarm(),
-                new PodNetworkPlanned(),
+                new NetworkGuards.PodNetworkPlanned(),
                 new EncryptionSwitch(false),
                 new LostSettings(LostSettings.Extent.DIFFERING),
                 new NewerComponents(true));

@@ -4,10 +4,7 @@ import dev.kubeone.model.plan.Part;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.drain.BudgetsCanBeMet;
-import dev.kubeone.steps.drain.ForeignCordons;
-import dev.kubeone.steps.drain.PodsMayLeave;
-import dev.kubeone.steps.drain.RoomToDrain;
-import dev.kubeone.steps.drain.WebhooksAnswer;
+import dev.kubeone.steps.drain.DrainGuards;
 import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.index.ClusterExists;
@@ -19,15 +16,15 @@ import dev.kubeone.steps.nodes.WorkerGroups;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.Phase;
-import dev.kubeone.steps.pki.CertificatesHold;
+import dev.kubeone.steps.pki.PkiGuards;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.updates.HostUpdates;
 import dev.kubeone.steps.updates.ReturnsAfterReboot;
-import dev.kubeone.steps.versions.UpgradeFinished;
+import dev.kubeone.steps.versions.VersionGuards;
 import dev.kubeone.steps.workloads.BatchGates;
-import dev.kubeone.steps.workloads.UnhealthyWorkloads;
+import dev.kubeone.steps.workloads.WorkloadGuards;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -46,16 +43,16 @@ public abstract class MaintenanceOperation implements Operation {
         var always = Stream.of(new SelectedHosts(false), new ClusterExists(), HostUpdates.known());
         var toDisturb = Stream.of(
                 new NodesReady(),
-                new UpgradeFinished(),
-                new CertificatesHold(),
+                new VersionGuards.UpgradeFinished(),
+                new PkiGuards.CertificatesHold(),
                 new EtcdHealthy(),
-                new ForeignCordons(true),
+                new DrainGuards.ForeignCordons(true),
                 new BudgetsCanBeMet(),
-                new PodsMayLeave((seen, host) -> work.takesOutOfService(host)),
-                new RoomToDrain((seen, host) -> work.takesOutOfService(host)),
+                new DrainGuards.PodsMayLeave((seen, host) -> work.takesOutOfService(host)),
+                new DrainGuards.RoomToDrain((seen, host) -> work.takesOutOfService(host)),
                 new ReturnsAfterReboot(work::takesOutOfService),
-                new UnhealthyWorkloads(),
-                new WebhooksAnswer());
+                new WorkloadGuards.UnhealthyWorkloads(),
+                new DrainGuards.WebhooksAnswer());
         var concerned = view.hosts().stream().anyMatch(work::hasSteps);
         return Guards.toMaintain(Stream.concat(always, concerned ? toDisturb : Stream.<Guard>of())
                 .toArray(Guard[]::new));

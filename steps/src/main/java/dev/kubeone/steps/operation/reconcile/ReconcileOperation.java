@@ -4,7 +4,7 @@ import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.adoption.Ownership;
 import dev.kubeone.steps.bundle.BundlePhases;
-import dev.kubeone.steps.drain.ForeignCordons;
+import dev.kubeone.steps.drain.DrainGuards;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdCheck;
 import dev.kubeone.steps.etcd.data.EtcdVoters;
@@ -14,20 +14,20 @@ import dev.kubeone.steps.index.Guards;
 import dev.kubeone.steps.index.ObjectsAccepted;
 import dev.kubeone.steps.losses.LostSettings;
 import dev.kubeone.steps.losses.NewerComponents;
-import dev.kubeone.steps.nodes.RenamedHosts;
+import dev.kubeone.steps.nodes.IdentityGuards;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.packages.PackagesCheck;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.repair.MixedEtcd;
-import dev.kubeone.steps.runtime.OtherContainerRuntimes;
+import dev.kubeone.steps.runtime.RuntimeGuards;
 import dev.kubeone.steps.sequence.AfterOutage;
 import dev.kubeone.steps.sequence.ClusterFindings;
 import dev.kubeone.steps.sequence.ComponentChecks;
 import dev.kubeone.steps.sequence.Drift;
 import dev.kubeone.steps.sequence.MachineStages;
-import dev.kubeone.steps.versions.ControlPlaneAtVersion;
+import dev.kubeone.steps.versions.VersionGuards;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,9 +38,9 @@ public final class ReconcileOperation implements Operation {
         var guards = new ArrayList<>(Guards.toConfigure(
                 new ClusterExists(),
                 EtcdCheck.ETCD.alarm(),
-                new ForeignCordons(false),
-                new ControlPlaneAtVersion(),
-                new RenamedHosts(false),
+                new DrainGuards.ForeignCordons(false),
+                new VersionGuards.ControlPlaneAtVersion(),
+                new IdentityGuards.RenamedHosts(false),
                 new EncryptionSwitch(false),
                 new LostSettings(
                         view.fixes(DriftKind.files) || view.fixes(DriftKind.containerd)
@@ -49,7 +49,7 @@ public final class ReconcileOperation implements Operation {
                 new LostHelmValues(view.fixes(DriftKind.addons)),
                 new NewerComponents(view.fixes(DriftKind.addons) || view.fixes(DriftKind.containerd))));
         if (view.fixes(DriftKind.containerd)) {
-            guards.add(new OtherContainerRuntimes());
+            guards.add(new RuntimeGuards.OtherContainerRuntimes());
         }
         if (view.fixes(DriftKind.addons)) {
             guards.add(new ObjectsAccepted());

@@ -12,7 +12,7 @@ import dev.kubeone.steps.etcd.data.RestartNodeAgents;
 import dev.kubeone.steps.etcd.data.RetireMember;
 import dev.kubeone.steps.etcd.data.StartControlPlane;
 import dev.kubeone.steps.etcd.data.StopControlPlane;
-import dev.kubeone.steps.nodes.NotInAnotherCluster;
+import dev.kubeone.steps.nodes.IdentityGuards;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
@@ -39,7 +39,7 @@ public final class RecoverOperation implements Operation {
         var survivor = survivor(view).map(Survivors.Candidate::host).orElse("");
         return List.of(
                 OsCheck.OS.rootAccess(),
-                new NotInAnotherCluster(),
+                new IdentityGuards.NotInAnotherCluster(),
                 new QuorumLost(),
                 new SurvivorKnown(),
                 new ControlPlaneIntact(host -> host.name().equals(survivor)));

@@ -14,8 +14,8 @@ import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.pki.ApproveServingCertificate;
-import dev.kubeone.steps.pki.CaKeysPresent;
 import dev.kubeone.steps.pki.PkiCheck;
+import dev.kubeone.steps.pki.PkiGuards;
 import dev.kubeone.steps.pki.RenewCertificates;
 import dev.kubeone.steps.pki.RenewExpiredCertificates;
 import dev.kubeone.steps.pki.RenewKubeletCertificate;
@@ -31,7 +31,7 @@ import java.util.List;
 public final class RenewOperation implements Operation {
     @Override
     public List<Guard> guards(ClusterView view) {
-        return Guards.toMaintain(new CaKeysPresent(), HostGuard.of("SameCa", Ownership::otherCa));
+        return Guards.toMaintain(new PkiGuards.CaKeysPresent(), HostGuard.of("SameCa", Ownership::otherCa));
     }
 
     /** An adoption needs the API, and so valid certificates. */

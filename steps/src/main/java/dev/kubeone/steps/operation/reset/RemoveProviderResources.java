@@ -135,8 +135,7 @@ public final class RemoveProviderResources implements ClusterStep<RemoveProvider
     }
 
     private static OperatorException unplanned(Kind kind, List<ProviderResource> created) {
-        return new OperatorException(
-                FailureKind.REFUSED_BY_GUARD,
+        return FailureKind.REFUSED_BY_GUARD.error(
                 "delete " + plural(kind),
                 "",
                 "not deleted because the plan does not list it: "

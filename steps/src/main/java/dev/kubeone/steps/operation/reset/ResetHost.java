@@ -4,7 +4,6 @@ import dev.kubeone.hosts.Command;
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Ledger;
 import dev.kubeone.model.failure.FailureKind;
-import dev.kubeone.model.failure.OperatorException;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
@@ -118,8 +117,7 @@ public final class ResetHost implements HostScript<ResetHost.Inputs> {
         try {
             context.session().run(HELLO);
         } catch (HostException e) {
-            throw new OperatorException(
-                    FailureKind.DONE_IN_PART,
+            throw FailureKind.DONE_IN_PART.error(
                     title(),
                     e.host(),
                     "the host is still unreachable and was skipped: " + e.getMessage(),

@@ -1,7 +1,7 @@
 package dev.kubeone.steps.operation.reset;
 
 import dev.kubeone.steps.etcd.EtcdCheck;
-import dev.kubeone.steps.nodes.NotInAnotherCluster;
+import dev.kubeone.steps.nodes.IdentityGuards;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.os.OsCheck;
@@ -15,11 +15,11 @@ public final class ResetOperation implements Operation {
     public List<Guard> guards(ClusterView view) {
         return List.of(
                 OsCheck.OS.rootAccess(),
-                new NotInAnotherCluster(),
+                new IdentityGuards.NotInAnotherCluster(),
                 EtcdCheck.ETCD.otherFiles(true),
-                new ApiSilent(),
-                new LastBackup(),
-                new CleanupNeedsApi());
+                new ResetGuards.ApiSilent(),
+                new ResetGuards.LastBackup(),
+                new ResetGuards.CleanupNeedsApi());
     }
 
     @Override

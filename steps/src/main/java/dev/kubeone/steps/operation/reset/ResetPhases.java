@@ -19,7 +19,7 @@ final class ResetPhases {
 
     static Phase all() {
         return Phase.group(
-                LastBackup.backUp(),
+                ResetGuards.LastBackup.backUp(),
                 removeProviderResources(),
                 removeMachines(),
                 removeWorkers(),

@@ -27,7 +27,7 @@ import dev.kubeone.steps.rotation.PublishCa;
 import dev.kubeone.steps.rotation.RestartWorkloads;
 import dev.kubeone.steps.sequence.AfterOutage;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.versions.UpgradeFirst;
+import dev.kubeone.steps.versions.VersionGuards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +126,7 @@ final class AfterRestore {
 
     /** Whether kubeadm's configuration from the manifest describes the hosts. For an old release, only an upgrade writes it. */
     private static boolean followsManifest(ClusterView view, HostView host) {
-        return !UpgradeFirst.inManifest(view)
+        return !VersionGuards.UpgradeFirst.inManifest(view)
                 && RestorePoint.inPlace(view).stream()
                         .allMatch(each -> each.facts().components().allAt(view.version()))
                 && PreviousEndpoints.on(view, host).isEmpty();

@@ -10,8 +10,7 @@ import dev.kubeone.steps.etcd.data.ReplaceEtcdData;
 import dev.kubeone.steps.etcd.data.RetireMember;
 import dev.kubeone.steps.etcd.data.StartControlPlane;
 import dev.kubeone.steps.etcd.data.StopControlPlane;
-import dev.kubeone.steps.nodes.NotInAnotherCluster;
-import dev.kubeone.steps.nodes.UniqueIdentities;
+import dev.kubeone.steps.nodes.IdentityGuards;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.os.OsCheck;
 import dev.kubeone.steps.plan.ClusterView;
@@ -44,8 +43,8 @@ final class InPlace {
     static List<Guard> guards(ClusterView view) {
         return List.of(
                 OsCheck.OS.rootAccess(),
-                new UniqueIdentities(),
-                new NotInAnotherCluster(),
+                new IdentityGuards.UniqueIdentities(),
+                new IdentityGuards.NotInAnotherCluster(),
                 new ControlPlaneIntact(RestorePoint.inPlace(view)::contains));
     }
 

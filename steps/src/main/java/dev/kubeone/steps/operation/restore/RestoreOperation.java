@@ -16,7 +16,7 @@ import dev.kubeone.steps.restore.RestoreLoss;
 import dev.kubeone.steps.restore.RestorePoint;
 import dev.kubeone.steps.restore.RestoredNodes;
 import dev.kubeone.steps.restore.RevokedCredentials;
-import dev.kubeone.steps.versions.SameVersion;
+import dev.kubeone.steps.versions.VersionGuards;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,7 +31,7 @@ public final class RestoreOperation implements Operation {
                 new RevokedCredentials(),
                 new ControlPlanesKnown());
         var hosts = RestorePoint.inPlace(view).isEmpty()
-                ? InstallOperation.guards(new SameVersion())
+                ? InstallOperation.guards(new VersionGuards.SameVersion())
                 : InPlace.guards(view);
         return Stream.<Guard>concat(backup.stream(), hosts.stream()).toList();
     }

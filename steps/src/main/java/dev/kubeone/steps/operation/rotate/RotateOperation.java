@@ -10,10 +10,9 @@ import dev.kubeone.steps.nodes.Quarantine;
 import dev.kubeone.steps.operation.Completion;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
-import dev.kubeone.steps.pki.CaKeysPresent;
-import dev.kubeone.steps.pki.CertificatesHold;
 import dev.kubeone.steps.pki.OpenRotation;
 import dev.kubeone.steps.pki.PkiCheck;
+import dev.kubeone.steps.pki.PkiGuards;
 import dev.kubeone.steps.pki.RotationState;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
@@ -22,7 +21,7 @@ import dev.kubeone.steps.rotation.NoDependents;
 import dev.kubeone.steps.rotation.RotationPossible;
 import dev.kubeone.steps.rotation.Route;
 import dev.kubeone.steps.rotation.Route.Leg;
-import dev.kubeone.steps.versions.UpgradeFinished;
+import dev.kubeone.steps.versions.VersionGuards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,11 +34,15 @@ public final class RotateOperation implements Operation {
         var route = Route.of(view);
         var own = new ArrayList<Guard>(List.of(new RotationPossible(), new NoDependents()));
         if (route.credential() == Credential.CA) {
-            own.add(new CaKeysPresent());
+            own.add(new PkiGuards.CaKeysPresent());
         }
         // An interrupted phase may have left a control plane down, which only its completion or a rollback repairs.
         if (route.from().filter(RotationState::interrupted).isEmpty()) {
-            own.addAll(List.of(new NodesReady(), new EtcdHealthy(), new CertificatesHold(), new UpgradeFinished()));
+            own.addAll(List.of(
+                    new NodesReady(),
+                    new EtcdHealthy(),
+                    new PkiGuards.CertificatesHold(),
+                    new VersionGuards.UpgradeFinished()));
         }
         return Guards.toMaintain(own.toArray(Guard[]::new));
     }

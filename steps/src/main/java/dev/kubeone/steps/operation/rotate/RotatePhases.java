@@ -39,19 +39,13 @@ import java.util.stream.Stream;
  * Rotates a credential. Each leg is recorded before its first change and after its last one. In between, control planes
  * change one at a time, and then everything that depends on them follows.
  */
-final class RotatePhases {
+record RotatePhases(Leg leg) {
     private static final TakeBackup BACKUP = new TakeBackup();
     private static final RecordRotation RECORD = new RecordRotation();
     private static final FollowCa FOLLOW = new FollowCa();
     private static final ApproveServingCertificate APPROVE = new ApproveServingCertificate();
     private static final RewriteSecrets REWRITE = new RewriteSecrets();
     private static final RestartWorkloads RESTART = new RestartWorkloads();
-
-    private final Leg leg;
-
-    private RotatePhases(Leg leg) {
-        this.leg = leg;
-    }
 
     static Phase all() {
         var rotate = Phase.group(

@@ -23,17 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Predicts the facts after one release of an upgrade, for planning the next one. Has no side effects. */
-final class FactsAfter {
-    private final ClusterView at;
-    private final Release release;
-
-    /** @param at the view from which the release was planned */
-    FactsAfter(ClusterView at, Release release) {
-        this.at = at;
-        this.release = release;
-    }
-
+/**
+ * Predicts the facts after one release of an upgrade, for planning the next one. Has no side effects.
+ *
+ * @param at the view from which the release was planned
+ */
+record FactsAfter(ClusterView at, Release release) {
     /** Returns the view for planning the next release or the steps after the upgrade. */
     ClusterView view() {
         return at.seeing(facts());

@@ -1,12 +1,10 @@
 package dev.kubeone.steps.operation.upgrade;
 
+import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.steps.controlplane.ControlPlanePodsAllowed;
 import dev.kubeone.steps.disk.DiskCheck;
 import dev.kubeone.steps.drain.BudgetsCanBeMet;
-import dev.kubeone.steps.drain.ForeignCordons;
-import dev.kubeone.steps.drain.PodsMayLeave;
-import dev.kubeone.steps.drain.RoomToDrain;
-import dev.kubeone.steps.drain.WebhooksAnswer;
+import dev.kubeone.steps.drain.DrainGuards;
 import dev.kubeone.steps.encryption.EncryptionSwitch;
 import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.etcd.ZombieMembers;
@@ -14,31 +12,28 @@ import dev.kubeone.steps.etcd.space.EtcdQuota;
 import dev.kubeone.steps.etcd.storage.StorageCheck;
 import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.index.Guards;
-import dev.kubeone.steps.kubelet.FilesEditedByHand;
-import dev.kubeone.steps.kubelet.KubeadmEditedByHand;
+import dev.kubeone.steps.kubelet.KubeletGuards;
 import dev.kubeone.steps.losses.LostSettings;
 import dev.kubeone.steps.losses.NewerComponents;
 import dev.kubeone.steps.nodes.HostsAreNodes;
+import dev.kubeone.steps.nodes.IdentityGuards;
 import dev.kubeone.steps.nodes.NodesReady;
 import dev.kubeone.steps.nodes.Quarantine;
-import dev.kubeone.steps.nodes.RenamedHosts;
 import dev.kubeone.steps.nodes.SelectedHosts;
 import dev.kubeone.steps.operation.Operation;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.operation.patch.Maintenance;
-import dev.kubeone.steps.pki.CertificatesHold;
-import dev.kubeone.steps.pki.NoCaRotation;
+import dev.kubeone.steps.pki.PkiGuards;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.updates.HostUpdates;
 import dev.kubeone.steps.updates.ReturnsAfterReboot;
 import dev.kubeone.steps.versions.DnsMigration;
-import dev.kubeone.steps.versions.NoDowngrade;
 import dev.kubeone.steps.versions.RemovedApisInUse;
 import dev.kubeone.steps.versions.SkewPolicy;
-import dev.kubeone.steps.versions.UpgradeFirst;
-import dev.kubeone.steps.workloads.UnhealthyWorkloads;
+import dev.kubeone.steps.versions.VersionGuards;
+import dev.kubeone.steps.workloads.WorkloadGuards;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -53,7 +48,7 @@ public final class UpgradeOperation implements Operation {
 
     @Override
     public boolean acceptsOldRelease(ClusterView view) {
-        return !UpgradeFirst.inManifest(view);
+        return !VersionGuards.UpgradeFirst.inManifest(view);
     }
 
     @Override
@@ -77,36 +72,53 @@ public final class UpgradeOperation implements Operation {
                 joins,
                 new ClusterExists(),
                 new HostsAreNodes(joins),
-                new RenamedHosts(true),
+                new IdentityGuards.RenamedHosts(true),
                 new NodesReady(),
-                new ForeignCordons(true),
+                new DrainGuards.ForeignCordons(true),
                 new NoForeignLock(),
-                new NoDowngrade(),
+                new VersionGuards.NoDowngrade(),
                 new SkewPolicy(),
                 DiskCheck.DISK.upgradeSpace(),
                 StorageCheck.STORAGE.copySpace(),
-                new CertificatesHold(),
-                new NoCaRotation(),
+                new PkiGuards.CertificatesHold(),
+                new PkiGuards.NoCaRotation(),
                 new EtcdHealthy(),
                 new EtcdQuota(),
                 new ZombieMembers(),
                 new BudgetsCanBeMet(),
-                new PodsMayLeave(UpgradeOperation::drains),
-                new RoomToDrain(UpgradeOperation::drains),
+                new DrainGuards.PodsMayLeave(UpgradeOperation::drains),
+                new DrainGuards.RoomToDrain(UpgradeOperation::drains),
                 new RemovedApisInUse(),
                 new DnsMigration(),
-                new UnhealthyWorkloads(),
-                new WebhooksAnswer(),
+                new WorkloadGuards.UnhealthyWorkloads(),
+                new DrainGuards.WebhooksAnswer(),
                 new ControlPlanePodsAllowed(),
                 new LostSettings(LostSettings.Extent.EVERYTHING),
                 new NewerComponents(true),
-                new KubeadmEditedByHand(),
-                new FilesEditedByHand(),
+                new KubeletGuards.KubeadmEditedByHand(),
+                new KubeletGuards.FilesEditedByHand(),
                 new EncryptionSwitch(true));
     }
 
     static boolean drains(ClusterView view, HostView host) {
         var patch = Maintenance.toPatchIfRequested(view);
         return !host.facts().software().kubelet().equals(view.version()) || patch.takesOutOfService(host);
+    }
+
+    /** Checks that no KubeOne upgrade is in progress. KubeOne labels the nodes that it is upgrading. */
+    public static final class NoForeignLock implements Guard {
+        static final String LABEL = "kubeone.io/upgrade-in-progress";
+
+        @Override
+        public List<Blocker> blockers(ClusterView view) {
+            return view.facts().api().nodes().stream()
+                    .filter(node -> node.labels().containsKey(LABEL))
+                    .map(node -> blocker(
+                            node.name(),
+                            "a KubeOne upgrade of the node is in progress",
+                            "wait for it to finish; if it was aborted, run: kubectl label node " + node.name() + " "
+                                    + LABEL + "-"))
+                    .toList();
+        }
     }
 }

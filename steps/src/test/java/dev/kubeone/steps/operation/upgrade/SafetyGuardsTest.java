@@ -19,19 +19,18 @@ import dev.kubeone.steps.Golden;
 import dev.kubeone.steps.PackedAddons;
 import dev.kubeone.steps.controlplane.ControlPlanePodsAllowed;
 import dev.kubeone.steps.drain.BudgetsCanBeMet;
-import dev.kubeone.steps.drain.ForeignCordons;
-import dev.kubeone.steps.drain.PodsMayLeave;
-import dev.kubeone.steps.drain.WebhooksAnswer;
+import dev.kubeone.steps.drain.DrainGuards;
 import dev.kubeone.steps.etcd.EtcdHealthy;
 import dev.kubeone.steps.etcd.ZombieMembers;
 import dev.kubeone.steps.kubeadm.KubeadmSettings;
-import dev.kubeone.steps.kubelet.KubeadmEditedByHand;
+import dev.kubeone.steps.kubelet.KubeletGuards;
 import dev.kubeone.steps.kubernetes.Cordon;
+import dev.kubeone.steps.operation.upgrade.UpgradeOperation.NoForeignLock;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.versions.RemovedApisInUse;
-import dev.kubeone.steps.workloads.UnhealthyWorkloads;
+import dev.kubeone.steps.workloads.WorkloadGuards;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -41,17 +40,17 @@ import org.junit.jupiter.api.Test;
 
 class SafetyGuardsTest {
     private static final List<Guard> GUARDS = List.of(
-            new ForeignCordons(true),
+            new DrainGuards.ForeignCordons(true),
             new EtcdHealthy(),
             new BudgetsCanBeMet(),
             new RemovedApisInUse(),
             new NoForeignLock(),
-            new UnhealthyWorkloads(),
-            new WebhooksAnswer(),
+            new WorkloadGuards.UnhealthyWorkloads(),
+            new DrainGuards.WebhooksAnswer(),
             new ControlPlanePodsAllowed(),
-            new KubeadmEditedByHand(),
+            new KubeletGuards.KubeadmEditedByHand(),
             new ZombieMembers(),
-            new PodsMayLeave(UpgradeOperation::drains));
+            new DrainGuards.PodsMayLeave(UpgradeOperation::drains));
 
     private static final String EDITED_BY_HAND = """
             apiVersion: kubeadm.k8s.io/v1beta4

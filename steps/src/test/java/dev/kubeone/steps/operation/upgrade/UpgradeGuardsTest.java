@@ -11,10 +11,10 @@ import dev.kubeone.steps.disk.DiskCheck;
 import dev.kubeone.steps.index.ClusterExists;
 import dev.kubeone.steps.nodes.HostsAreNodes;
 import dev.kubeone.steps.nodes.NodesReady;
-import dev.kubeone.steps.pki.CertificatesHold;
+import dev.kubeone.steps.pki.PkiGuards;
 import dev.kubeone.steps.plan.Guard;
-import dev.kubeone.steps.versions.NoDowngrade;
 import dev.kubeone.steps.versions.SkewPolicy;
+import dev.kubeone.steps.versions.VersionGuards;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -136,10 +136,10 @@ class UpgradeGuardsTest {
                         new ClusterExists(),
                         new HostsAreNodes(false),
                         new NodesReady(),
-                        new NoDowngrade(),
+                        new VersionGuards.NoDowngrade(),
                         new SkewPolicy(),
                         DiskCheck.DISK.upgradeSpace(),
-                        new CertificatesHold())
+                        new PkiGuards.CertificatesHold())
                 .stream()
                 .flatMap(guard -> guard.blockers(wanted).stream())
                 .map(Blocker::sentence)

@@ -1,0 +1,108 @@
+package dev.kubeone.steps.network;
+
+import dev.kubeone.model.manifest.ClusterSubnet;
+import dev.kubeone.model.manifest.MissingPodNetwork;
+import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.Guard;
+import dev.kubeone.steps.plan.HostGuard;
+import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.plan.Problem;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Compares the manifest's network with the cluster's. */
+public final class NetworkGuards {
+    private NetworkGuards() {}
+
+    /** Warns if nothing deploys a pod network. Without one, no node becomes Ready and the run waits in its final checks. */
+    public static final class PodNetworkPlanned implements Guard {
+        @Override
+        public List<String> warnings(ClusterView view) {
+            return view.toInitialise().flatMap(first -> MissingPodNetwork.warning(view.manifest())).stream()
+                    .toList();
+        }
+    }
+
+    /**
+     * Blocks a change of the pod or Service subnet, because existing nodes and Services have addresses in the current ones.
+     */
+    public static final class SameSubnets extends HostGuard {
+        @Override
+        protected Optional<Problem> check(ClusterView view, HostView host) {
+            var cluster = host.facts().cluster();
+            return !host.member()
+                    ? Optional.empty()
+                    : Stream.of(
+                                    changed(view, "podSubnet", cluster.podSubnet()),
+                                    changed(view, "serviceSubnet", cluster.serviceSubnet()))
+                            .flatMap(Optional::stream)
+                            .findFirst();
+        }
+
+        /** @param is the controller manager's value: one subnet, or a comma-separated subnet per IP family */
+        private static Optional<Problem> changed(ClusterView view, String field, String is) {
+            var wanted = ClusterSubnet.of(view.manifest().clusterNetwork()).stream()
+                    .filter(subnet -> subnet.field().startsWith(field))
+                    .map(ClusterSubnet::text)
+                    .sorted()
+                    .toList();
+            return is.isEmpty() || Stream.of(is.split(",")).sorted().toList().equals(wanted)
+                    ? Optional.empty()
+                    : Problem.of(
+                            "the cluster's " + field + " is " + is + ", but the manifest specifies "
+                                    + String.join(",", wanted) + "; it cannot be changed in a running cluster",
+                            "revert clusterNetwork." + field
+                                    + "; to use another subnet, install a new cluster and move the" + " workloads");
+        }
+    }
+
+    /**
+     * Checks that pods get the network in the manifest: no other CNI plugin is active on a node, and no leftover CNI
+     * configuration takes precedence in containerd.
+     */
+    public static final class SamePodNetwork extends HostGuard {
+        /** The file that each CNI plugin writes to /etc/cni/net.d. */
+        private static final Map<String, String> FILES = Map.of(
+                "canal", "10-canal.conflist",
+                "cilium", "05-cilium.conflist",
+                "flannel", "10-flannel.conflist");
+
+        @Override
+        protected Optional<Problem> check(ClusterView view, HostView host) {
+            var file = host.facts().cluster().networkFile();
+            return view.manifest().clusterNetwork().cni().named().stream()
+                    .filter(FILES::containsKey)
+                    .filter(network -> !file.isEmpty() && !file.equals(FILES.get(network)))
+                    .findFirst()
+                    .flatMap(network -> view.facts().api().components().contains(network) && host.member()
+                            ? stray(file, network)
+                            : other(host, file, network));
+        }
+
+        private static Optional<Problem> stray(String file, String network) {
+            return file.compareTo(FILES.get(network)) > 0
+                    ? Optional.empty()
+                    : Problem.of(
+                            "/etc/cni/net.d/" + file + " takes precedence over the " + network
+                                    + " configuration, so other nodes cannot reach pods created since it was added",
+                            "remove the file, then run kubeone-client drift to list the pods to recreate");
+        }
+
+        private static Optional<Problem> other(HostView host, String file, String wanted) {
+            if (host.node() != null && host.node().ready()) {
+                return Problem.of(
+                        "its pods use the network in /etc/cni/net.d/" + file + ", but the manifest specifies " + wanted,
+                        "set clusterNetwork.cni to the running network or to external: {}; to change the network, install a"
+                                + " new cluster and move the workloads");
+            }
+            return file.compareTo(FILES.get(wanted)) > 0
+                    ? Optional.empty()
+                    : Problem.of(
+                            "/etc/cni/net.d/" + file + " was left by another tool and would take precedence over the "
+                                    + wanted + " configuration",
+                            "remove the file or reset the host, then start a new run");
+        }
+    }
+}

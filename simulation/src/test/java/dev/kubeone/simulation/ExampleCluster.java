@@ -139,7 +139,7 @@ public final class ExampleCluster {
                         .kubeProxy(new KubeProxy(false, null, null, null, Map.of()))
                         .build())
                 .proxy(Proxy.NONE)
-                .addons(Addons.ofFolder("addons"))
+                .addons(new Addons(true, Map.of(), "addons", List.of(), List.of()))
                 .systemPackages(new SystemPackages(true))
                 .registryConfiguration(new RegistryConfiguration("", false))
                 .features(Defaults.of(Features.class).toBuilder()

@@ -179,8 +179,8 @@ class ArchitectureTest {
                 .that()
                 .resideOutsideOfPackage("dev.kubeone.transfer.stores..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("software.amazon.."));
+                .dependOnClassesThat(resideInAnyPackage("software.amazon..")
+                        .and(not(resideInAnyPackage("software.amazon.awssdk.profiles")))));
     }
 
     @Test
@@ -225,7 +225,7 @@ class ArchitectureTest {
                 .and(not(assignableTo(Step.class)));
         assertThat(PRODUCT.that(planning))
                 .extracting(JavaClass::getSimpleName)
-                .contains("Planner", "Features", "OperatingSystem", "EtcdCheck", "EtcdHealthy", "UpgradePhases");
+                .contains("Planner", "FeatureIndex", "OperatingSystem", "EtcdCheck", "EtcdHealthy", "UpgradePhases");
 
         holds(noClasses()
                 .that(planning)

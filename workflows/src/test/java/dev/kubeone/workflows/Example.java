@@ -67,7 +67,7 @@ public final class Example {
                         .kubeProxy(new KubeProxy(false, null, new KubeProxy.IpTables(), null, Map.of()))
                         .build())
                 .proxy(Proxy.NONE)
-                .addons(Addons.ofFolder(""))
+                .addons(new Addons(true, Map.of(), "", List.of(), List.of()))
                 .systemPackages(new SystemPackages(true))
                 .registryConfiguration(new RegistryConfiguration("", false))
                 .features(Defaults.of(Features.class).toBuilder()

@@ -1,5 +1,8 @@
 package dev.kubeone.catalog.releases;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.kubeone.catalog.resources.Resource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -122,6 +125,12 @@ public record KubernetesReleases(
 
     /** Defers loading until first use. */
     private static final class Bundled {
-        static final KubernetesReleases RELEASES = ReleasesFile.read("catalog/kubernetes.yaml");
+        private static final YAMLMapper YAML = YAMLMapper.builder()
+                .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+                .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                .build();
+        static final KubernetesReleases RELEASES = new Resource(KubernetesReleases.class, "/catalog/kubernetes.yaml")
+                .read(text -> YAML.readValue(text, KubernetesReleases.class));
     }
 }

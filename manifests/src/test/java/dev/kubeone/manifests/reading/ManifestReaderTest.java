@@ -9,6 +9,8 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.model.manifest.ManifestPaths;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +84,7 @@ class ManifestReaderTest {
         KubeOneCluster airgap =
                 ReadingCases.read(EXAMPLES.resolve("kubeone-airgap.yaml")).manifest();
         KubeOneCluster minimal = ReadingCases.read(EXAMPLES.resolve("kubeone-minimal.yaml")).manifest().toBuilder()
-                .addons(Addons.ofFolder("./addons"))
+                .addons(new Addons(true, Map.of(), "./addons", List.of(), List.of()))
                 .build();
         Path base = Path.of("/srv/clusters/demo");
 

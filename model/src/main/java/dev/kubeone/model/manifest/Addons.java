@@ -38,11 +38,6 @@ public record Addons(
         deleteData = List.copyOf(deleteData);
     }
 
-    /** Returns addons that consist only of the manifests in a directory. */
-    public static Addons ofFolder(String path) {
-        return new Addons(true, Map.of(), path, List.of(), List.of());
-    }
-
     /**
      * An addon listed in the manifest.
      *

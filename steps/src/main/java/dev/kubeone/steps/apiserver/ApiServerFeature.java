@@ -72,6 +72,21 @@ public interface ApiServerFeature {
         /** SHA-256 of the text in hex. */
         String digest(KubeOneCluster manifest, NamedFiles files);
 
+        /** A file that is the same in every cluster. */
+        static Content of(String text) {
+            return new Content() {
+                @Override
+                public String text(KubeOneCluster manifest, NamedFiles files) {
+                    return text;
+                }
+
+                @Override
+                public String digest(KubeOneCluster manifest, NamedFiles files) {
+                    return NamedFiles.digest(text);
+                }
+            };
+        }
+
         /** A file sent with the manifest, identified by the field that references it. */
         static Content named(String field) {
             return new Content() {

@@ -10,7 +10,7 @@ import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.scripts.Script;
-import dev.kubeone.steps.step.Uses;
+import dev.kubeone.steps.scripts.Uses;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

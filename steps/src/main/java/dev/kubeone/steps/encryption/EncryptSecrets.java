@@ -4,10 +4,10 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.apiserver.Encryption;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Uses;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
-import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /**

@@ -8,7 +8,7 @@ import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
-import dev.kubeone.steps.step.Uses;
+import dev.kubeone.steps.scripts.Uses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

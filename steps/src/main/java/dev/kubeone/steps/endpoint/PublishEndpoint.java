@@ -3,10 +3,10 @@ package dev.kubeone.steps.endpoint;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Uses;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Updates the ConfigMaps that contain the API endpoint. It runs on one control plane. */

@@ -5,7 +5,7 @@ import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.check.HostCheck;
 import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.HostView;
-import dev.kubeone.steps.step.Uses;
+import dev.kubeone.steps.scripts.Uses;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

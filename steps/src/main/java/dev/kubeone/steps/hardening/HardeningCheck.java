@@ -3,7 +3,7 @@ package dev.kubeone.steps.hardening;
 import dev.kubeone.model.manifest.HostConfig;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import dev.kubeone.steps.check.HostCheck;
-import dev.kubeone.steps.step.Uses;
+import dev.kubeone.steps.scripts.Uses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

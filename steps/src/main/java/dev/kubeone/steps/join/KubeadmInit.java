@@ -9,11 +9,11 @@ import dev.kubeone.steps.kubeadm.KubeadmConfig;
 import dev.kubeone.steps.kubeadm.PodPatches;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Uses;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.HostScript;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
-import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 import java.util.Set;
 

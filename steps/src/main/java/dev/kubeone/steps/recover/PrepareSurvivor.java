@@ -4,10 +4,10 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.etcd.data.MemberData;
 import dev.kubeone.steps.etcd.data.Replacement;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Uses;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Removes all other members in a copy of the survivor's data. The static pod never has {@code --force-new-cluster}, which would remove them again at every restart. */

@@ -3,10 +3,10 @@ package dev.kubeone.steps.repair;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.etcd.EtcdCheck.Member;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Uses;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Removes an etcd member, from the host of another one. */

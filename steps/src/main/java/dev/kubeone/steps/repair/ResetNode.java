@@ -2,10 +2,10 @@ package dev.kubeone.steps.repair;
 
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Uses;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Returns a node's host to the state before its join. Unlike a reset of the host, it keeps packages, images and settings. */

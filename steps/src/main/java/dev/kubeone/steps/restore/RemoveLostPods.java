@@ -3,11 +3,11 @@ package dev.kubeone.steps.restore;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.etcd.data.ExpectedData;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Uses;
 import dev.kubeone.steps.snapshots.SnapshotObjects;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Deletes the pods of the nodes that {@link RemoveLostNodes} deleted, before new hosts reuse their names. */

@@ -3,10 +3,10 @@ package dev.kubeone.steps.rotation;
 import dev.kubeone.model.pki.Credential;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Uses;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Records the progress of a rotation on a control plane, where any Temporal server can find it. */

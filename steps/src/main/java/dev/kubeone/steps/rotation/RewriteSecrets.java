@@ -2,10 +2,10 @@ package dev.kubeone.steps.rotation;
 
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Uses;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Encrypts all Secrets with the key in use. It cannot be skipped, because removing the other key would lose them. */

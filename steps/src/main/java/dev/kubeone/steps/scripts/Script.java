@@ -1,6 +1,5 @@
 package dev.kubeone.steps.scripts;
 
-import dev.kubeone.steps.step.Uses;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

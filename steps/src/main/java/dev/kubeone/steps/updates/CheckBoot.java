@@ -3,11 +3,11 @@ package dev.kubeone.steps.updates;
 import dev.kubeone.model.messages.StepResult;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Uses;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
 import dev.kubeone.steps.step.StepContext;
-import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Checks that a rebooted host has a new boot ID, runs its new kernel, and has the mounts that it had before. */

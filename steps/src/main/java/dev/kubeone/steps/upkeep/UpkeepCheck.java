@@ -1,7 +1,7 @@
 package dev.kubeone.steps.upkeep;
 
 import dev.kubeone.steps.check.HostCheck;
-import dev.kubeone.steps.step.Uses;
+import dev.kubeone.steps.scripts.Uses;
 
 /** The upkeep timer on a control plane. */
 @Uses("upkeep/timer.sh")

@@ -1,7 +1,7 @@
 package dev.kubeone.steps.watchdog;
 
 import dev.kubeone.steps.check.HostCheck;
-import dev.kubeone.steps.step.Uses;
+import dev.kubeone.steps.scripts.Uses;
 
 /** The API watchdog on a control plane. */
 @Uses("watchdog/unit.sh")

@@ -341,7 +341,9 @@ class BundlePlanTest {
     }
 
     private void addon(String container) {
-        manifest = manifest.toBuilder().addons(Addons.ofFolder("addons")).build();
+        manifest = manifest.toBuilder()
+                .addons(new Addons(true, Map.of(), "addons", List.of(), List.of()))
+                .build();
         files = PackedAddons.of(Map.of(
                 "web.yaml",
                 "{apiVersion: v1, kind: Pod, metadata: {name: web, namespace: default}, spec: {containers: [{name: web, "

@@ -40,7 +40,6 @@ class AddingAnApiServerFeatureTest {
         assertThat(page().changed())
                 .containsOnlyKeys(
                         "model/src/main/java/dev/kubeone/model/manifest/Features.java",
-                        "manifests/src/main/java/dev/kubeone/manifests/fields/FeatureFields.java",
                         "steps/src/main/java/dev/kubeone/steps/apiserver/ApiServerFeatures.java");
     }
 

@@ -20,7 +20,6 @@ import java.util.Comparator;
 
 /**
  * Runs each rehearsal in a temporary directory, using only simulated hosts.
- * Creates the activity.
  *
  * @param directory the parent of the temporary directories
  * @param secrets resolves secret references; an unresolvable reference also stops a rehearsal

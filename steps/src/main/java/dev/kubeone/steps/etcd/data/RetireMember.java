@@ -2,10 +2,10 @@ package dev.kubeone.steps.etcd.data;
 
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.steps.plan.HostView;
+import dev.kubeone.steps.scripts.Uses;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.ScriptStep;
-import dev.kubeone.steps.step.Uses;
 import java.util.Optional;
 
 /** Stops a control plane that is not part of the new etcd cluster, so that it can only return by joining. */

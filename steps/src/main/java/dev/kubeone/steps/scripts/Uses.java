@@ -1,4 +1,4 @@
-package dev.kubeone.steps.step;
+package dev.kubeone.steps.scripts;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

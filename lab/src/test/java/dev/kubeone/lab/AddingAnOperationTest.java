@@ -49,7 +49,8 @@ class AddingAnOperationTest {
     @ValueSource(strings = {"Operations.java", "RunContracts.java"})
     @Slow
     void theCompilerNamesASwitchWithoutTheNewKind(String file) {
-        assertThatThrownBy(() -> build(without(file))).hasMessageContaining("does not cover all possible input values");
+        assertThatThrownBy(() -> build(without(file, "RunWorkflows.java")))
+                .hasMessageContaining("does not cover all possible input values");
     }
 
     private static Page without(String... files) throws IOException {
@@ -70,7 +71,7 @@ class AddingAnOperationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"guards", "phases", "completion"})
+    @ValueSource(strings = {"guards", "phases"})
     @Slow
     void theCompilerNamesAMissingMethod(String method) throws Exception {
         var code =
@@ -102,8 +103,6 @@ class AddingAnOperationTest {
                         "Operations.java",
                         "RunContracts.java",
                         "RunWorkflows.java",
-                        "AuditWorkflow.java",
-                        "AuditWorkflowImpl.java",
                         "AuditCommand.java",
                         "Commands.java");
     }

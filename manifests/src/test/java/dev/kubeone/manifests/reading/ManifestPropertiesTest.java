@@ -7,13 +7,17 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.manifests.bundle.BundleOrder;
 import dev.kubeone.manifests.fields.ClusterDefaults;
 import dev.kubeone.manifests.generated.GeneratedManifests;
 import dev.kubeone.manifests.writing.ManifestWriter;
 import dev.kubeone.model.json.Json;
 import dev.kubeone.model.manifest.KubeOneCluster;
+import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.stored.StoredJson;
 import dev.kubeone.testing.Seeds;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +72,19 @@ class ManifestPropertiesTest {
 
             assertThat(json.readValue(json.writeValueAsString(first), KubeOneCluster.class))
                     .isEqualTo(first);
+        });
+    }
+
+    @Test
+    void manifestReachesTheProcessThatCreatesABundle() {
+        Seeds.check(100, ManifestPropertiesTest::goodManifest, text -> {
+            var order = new BundleOrder(
+                    ManifestReader.of(text).named("f").read().manifest(), FileBundle.EMPTY, "", "blobs");
+            var pipe = new ByteArrayOutputStream();
+            order.write(pipe);
+
+            assertThat(BundleOrder.read(new ByteArrayInputStream(pipe.toByteArray())))
+                    .isEqualTo(order);
         });
     }
 }

@@ -158,6 +158,7 @@ record JobModel(
         unmodeled("FetchUpdates", 8, "packages downloaded");
         job("InstallUpdates", 20, HostModel::installUpdates, "kubeone: changed packages installed");
         unmodeled("RebootHost", 45, "rebooted");
+        unmodeled("SwitchKubeProxy", 8, "kube-proxy restarted");
         unmodeled("ConfigureFirewall", 1, "firewall rules");
         unmodeled("CheckBoot", 1, "nothing");
         unmodeled("RunHook", 1, "the hook succeeded");

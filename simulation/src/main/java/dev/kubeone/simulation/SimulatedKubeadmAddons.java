@@ -23,6 +23,11 @@ record SimulatedKubeadmAddons() implements KubeadmAddons {
     }
 
     @Override
+    public void storeKubeProxySettings(Map<String, Object> settings) {
+        // The configuration is not simulated.
+    }
+
+    @Override
     public void removeServerNames(List<String> names) {
         // The configuration is not simulated.
     }

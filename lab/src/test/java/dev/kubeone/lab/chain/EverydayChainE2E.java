@@ -22,7 +22,8 @@ class EverydayChainE2E extends Chain {
                 new RestartKubeletWithoutEtcd(),
                 new CutPowerOfVirtualIp(),
                 new PatchHosts(),
-                new ShareWithColleague());
+                new ShareWithColleague(),
+                new ChangeNetwork());
     }
 
     @Override

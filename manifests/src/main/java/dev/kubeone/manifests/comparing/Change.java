@@ -1,5 +1,7 @@
 package dev.kubeone.manifests.comparing;
 
+import dev.kubeone.model.network.Cidr;
+
 /** The type of change to a field. */
 enum Change {
     ADDED,
@@ -12,6 +14,8 @@ enum Change {
     FAR_AHEAD,
     /** An older version. */
     BACK,
+    /** A larger network that contains the previous one. */
+    GROWN,
     OTHER;
 
     static Change of(Mismatch leaf) {
@@ -20,6 +24,10 @@ enum Change {
         }
         if (leaf.after().isMissingNode()) {
             return REMOVED;
+        }
+        if (leaf.pattern().equals("clusterNetwork.podSubnet")
+                && Cidr.grows(leaf.before().asText(), leaf.after().asText())) {
+            return GROWN;
         }
         return leaf.pattern().equals("versions.kubernetes")
                 ? version(numbers(leaf.before().asText()), numbers(leaf.after().asText()))

@@ -124,13 +124,20 @@ final class SubnetRules {
                     "Use a prefix length of at least /" + widest);
         } else if (rooms < Math.max(1, hosts)) {
             String message = subnet + " has room for only " + rooms + " of " + hosts + " hosts";
-            diagnostics.problem("clusterNetwork.podSubnet", message, hint(mask, hosts));
+            var larger = Cidr.parse(subnet)
+                    .map(small -> new Cidr(small.address(), prefixFor(mask, hosts)))
+                    .map(large -> ", such as " + large.ipv4At(0) + "/" + large.prefix()
+                            + ". With Canal or flannel, a running cluster can grow to it");
+            diagnostics.problem("clusterNetwork.podSubnet", message, hint(mask, hosts) + larger.orElse(""));
         }
     }
 
     static String hint(int mask, int hosts) {
-        int bits = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, hosts) - 1);
-        return "Each node needs a /" + mask + ". Use a /" + Math.max(0, mask - bits) + " or a larger network";
+        return "Each node needs a /" + mask + ". Use a /" + prefixFor(mask, hosts) + " or a larger network";
+    }
+
+    private static int prefixFor(int mask, int hosts) {
+        return Math.max(0, mask - (Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, hosts) - 1)));
     }
 
     /**

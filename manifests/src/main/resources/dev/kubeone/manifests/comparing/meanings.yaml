@@ -68,7 +68,8 @@
 - {path: containerRuntime.containerd.sandboxImage, effect: NODE, text: "New pod sandboxes use this image. Unless it is set, it depends on the Kubernetes version."}
 
 - {path: clusterNetwork, effect: IMPOSSIBLE, text: "Networks cannot be changed after installation. Install a new cluster and migrate the workloads."}
-- {path: clusterNetwork.podSubnet, effect: IMPOSSIBLE, text: "Every node and pod uses addresses from this subnet. Install a new cluster and migrate the workloads."}
+- {path: clusterNetwork.podSubnet, change: GROWN, effect: NODE, text: "Requires Canal or flannel. The controller managers, kube-proxy and the pod network are restarted. Pods keep their addresses."}
+- {path: clusterNetwork.podSubnet, effect: IMPOSSIBLE, text: "Every node and pod uses addresses from this subnet, so it can only grow. Install a new cluster and migrate the workloads."}
 - {path: clusterNetwork.podSubnetIPv6, effect: IMPOSSIBLE, text: "Every node and pod uses addresses from this subnet. Install a new cluster and migrate the workloads."}
 - {path: clusterNetwork.serviceSubnet, effect: IMPOSSIBLE, text: "Every Service and the API server certificate use addresses from this subnet. Install a new cluster and migrate the workloads."}
 - {path: clusterNetwork.serviceSubnetIPv6, effect: IMPOSSIBLE, text: "Every Service uses an address from this subnet. Install a new cluster and migrate the workloads."}
@@ -84,7 +85,7 @@
 - {path: clusterNetwork.cni.cilium.enableL2Announcements, effect: OBJECTS, text: "Cilium is reconfigured; its agents restart node by node."}
 - {path: clusterNetwork.cni.cilium.enableLocalRedirectPolicy, effect: OBJECTS, text: "Cilium is reconfigured; its agents restart node by node."}
 - {path: clusterNetwork.cni.cilium.kubeProxyReplacement, effect: OBJECTS, text: "Service traffic switches between kube-proxy and Cilium. Connections to Services are briefly interrupted on each node."}
-- {path: clusterNetwork.kubeProxy, effect: OBJECTS, text: "kube-proxy is reconfigured and restarted on each node. A removed setting returns to its default. Connections to Services may be briefly interrupted."}
+- {path: clusterNetwork.kubeProxy, effect: OBJECTS, text: "kube-proxy is reconfigured and restarted on each node. A new mode is checked on one node before the next. A removed setting returns to its default. Connections to Services may be briefly interrupted."}
 
 - {path: proxy, effect: NODE, text: "The proxy settings of the hosts are updated. containerd, the kubelet and the API server restart one host at a time."}
 - {path: proxy.noProxy, effect: NODE, text: "The proxy exclusions are updated. containerd, the kubelet and the API server restart one host at a time."}

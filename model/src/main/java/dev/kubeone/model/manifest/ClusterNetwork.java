@@ -10,6 +10,7 @@ import static dev.kubeone.model.fields.TextCheck.NODE_PORT_RANGE;
 
 import dev.kubeone.model.fields.Block;
 import dev.kubeone.model.fields.Field;
+import dev.kubeone.model.network.Cidr;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
@@ -82,5 +83,15 @@ public record ClusterNetwork(
 
     public boolean dualStack() {
         return ipFamily.contains("+");
+    }
+
+    /** Returns the pod subnets as Kubernetes lists them. */
+    public String podSubnets() {
+        return dualStack() ? podSubnet + "," + podSubnetIPv6 : podSubnet;
+    }
+
+    /** Whether a running cluster with these {@link #podSubnets} can be given this one's. Other pod networks keep their own pools. */
+    public boolean growsFrom(String podSubnets) {
+        return Cidr.grows(podSubnets, podSubnets()) && (cni.canal() != null || cni.flannel() != null);
     }
 }

@@ -21,6 +21,21 @@ public record Cidr(IpAddress address, int prefix) {
                 .map(address -> new Cidr(address, prefix));
     }
 
+    /**
+     * Whether the first network of a list is replaced by a larger one that contains it, and nothing else changes.
+     *
+     * @param before one network for each IP family, separated by commas
+     */
+    public static boolean grows(String before, String after) {
+        var small = parse(before.replaceFirst(",.*", ""));
+        var large = parse(after.replaceFirst(",.*", ""));
+        return small.isPresent()
+                && large.isPresent()
+                && large.get().prefix < small.get().prefix
+                && large.get().overlaps(small.get())
+                && before.replaceFirst("[^,]*", "").equals(after.replaceFirst("[^,]*", ""));
+    }
+
     public boolean contains(IpAddress other) {
         int free = address.bits() - prefix;
         return address.bits() == other.bits()

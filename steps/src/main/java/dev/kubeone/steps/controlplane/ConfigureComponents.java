@@ -76,7 +76,7 @@ public final class ConfigureComponents implements HostScript<ConfigureComponents
         seen.flags().forEach((part, flags) -> {
             var differences = part.equals(ComponentFlags.ETCD)
                     ? etcd(view, host, flags, seen.version(part))
-                    : ComponentFlags.differences(part, flags, view, host);
+                    : controller(view, host, part, flags);
             if (seen.versions().containsKey(part) && !differences.isEmpty() && !changedByHand(host, part)) {
                 differing.put(part, differences);
             }
@@ -100,6 +100,16 @@ public final class ConfigureComponents implements HostScript<ConfigureComponents
                 || !ComponentFlags.differences(ComponentFlags.ETCD, flags, view, host)
                         .isEmpty();
         return needed ? Stream.concat(image.stream(), all.stream()).toList() : List.of();
+    }
+
+    private static List<Difference> controller(
+            ClusterView view, HostView host, String part, Map<String, String> flags) {
+        var network = view.manifest().clusterNetwork();
+        var subnet = Stream.of(host.facts().cluster().podSubnet())
+                .filter(is -> part.equals(ComponentFlags.CONTROLLER_MANAGER) && network.growsFrom(is))
+                .map(is -> Difference.of("pod subnet", is, network.podSubnets()));
+        return Stream.concat(subnet, ComponentFlags.differences(part, flags, view, host).stream())
+                .toList();
     }
 
     private static boolean changedByHand(HostView host, String part) {

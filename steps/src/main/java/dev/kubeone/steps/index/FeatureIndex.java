@@ -44,6 +44,7 @@ import dev.kubeone.steps.pki.TrustCertificates;
 import dev.kubeone.steps.pki.TrustedCertificates;
 import dev.kubeone.steps.runtime.ContainerdFeature;
 import dev.kubeone.steps.services.ConfigureKubeProxy;
+import dev.kubeone.steps.services.SwitchKubeProxy;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Step;
@@ -135,9 +136,10 @@ public final class FeatureIndex {
                             "CoreDNS, kube-proxy and the kubeadm ConfigMaps, restored if they are deleted")
                     .add(HostPhase.MEMBER, new RestoreAddons()),
             Feature.ofAddons(
-                    ConfigureKubeProxy.NAME,
-                    "kube-proxy in the mode that the manifest specifies",
-                    new ConfigureKubeProxy()),
+                            ConfigureKubeProxy.NAME,
+                            "kube-proxy in the mode that the manifest specifies",
+                            new ConfigureKubeProxy())
+                    .add(HostPhase.MEMBER, new SwitchKubeProxy()),
             Feature.ofAddons(
                     "cloud-credentials",
                     "credentials for the cloud provider's controllers, as Secrets",

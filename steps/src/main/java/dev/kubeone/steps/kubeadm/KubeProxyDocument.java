@@ -12,14 +12,16 @@ import java.util.stream.Stream;
 
 /** The configuration of kube-proxy. */
 public final class KubeProxyDocument {
+    public static final String POD_SUBNET = "clusterCIDR";
+
     private KubeProxyDocument() {}
 
     /** For a new cluster. */
-    static Map<String, Object> of(KubeOneCluster manifest, String podSubnets) {
+    static Map<String, Object> of(KubeOneCluster manifest) {
         var document = Yaml.fields()
                 .put("apiVersion", "kubeproxy.config.k8s.io/v1alpha1")
                 .put("kind", "KubeProxyConfiguration")
-                .put("clusterCIDR", podSubnets);
+                .put(POD_SUBNET, manifest.clusterNetwork().podSubnets());
         var proxy = manifest.clusterNetwork().kubeProxy();
         return FreeForm.merged(settings(document, proxy), proxy.extraConfig());
     }
@@ -34,6 +36,11 @@ public final class KubeProxyDocument {
         return proxy.skipInstallation()
                 ? Map.of()
                 : FreeForm.merged(said ? settings(Yaml.fields(), proxy) : Map.of(), proxy.extraConfig());
+    }
+
+    /** Returns the {@link #stated} fields and the pod subnet, which is not recorded because it cannot be removed. */
+    public static Map<String, Object> withPodSubnet(KubeOneCluster manifest) {
+        return FreeForm.merged(Map.of(POD_SUBNET, manifest.clusterNetwork().podSubnets()), stated(manifest));
     }
 
     /** Returns the {@link #stated} fields as sorted JSON pointers. */

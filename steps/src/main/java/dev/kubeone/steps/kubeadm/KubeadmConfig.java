@@ -246,7 +246,7 @@ public final class KubeadmConfig {
                 .put(
                         "networking",
                         Yaml.fields()
-                                .put("podSubnet", podSubnets())
+                                .put("podSubnet", network.podSubnets())
                                 .put("serviceSubnet", joined(network.serviceSubnet(), network.serviceSubnetIPv6()))
                                 .put("dnsDomain", network.serviceDomainName()))
                 .put("featureGates", manifest.kubeadm().featureGates())
@@ -272,11 +272,6 @@ public final class KubeadmConfig {
 
     private static Map<String, Object> dns(String repository) {
         return Yaml.fields().put("imageRepository", repository).map();
-    }
-
-    private String podSubnets() {
-        return joined(
-                manifest.clusterNetwork().podSubnet(), manifest.clusterNetwork().podSubnetIPv6());
     }
 
     /** Joins the networks of both IP families, primary first. */
@@ -305,6 +300,6 @@ public final class KubeadmConfig {
     }
 
     private Map<String, Object> kubeProxy() {
-        return KubeProxyDocument.of(manifest, podSubnets());
+        return KubeProxyDocument.of(manifest);
     }
 }

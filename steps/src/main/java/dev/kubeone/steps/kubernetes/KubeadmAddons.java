@@ -32,6 +32,9 @@ public interface KubeadmAddons {
      */
     boolean configureKubeProxy(Map<String, Object> wanted, List<String> removed);
 
+    /** Merges these fields into kube-proxy's configuration. Only pods that start later get them. */
+    void storeKubeProxySettings(Map<String, Object> settings);
+
     /** Removes names from the API server's {@code certSANs} in kubeadm's configuration, and changes nothing else in it. */
     void removeServerNames(List<String> names);
 

@@ -12,6 +12,7 @@ import dev.kubeone.steps.check.Scope;
 import dev.kubeone.steps.plan.BareHostGuard;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Fault;
+import dev.kubeone.steps.plan.HostGuard;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.plan.Problem;
 import dev.kubeone.steps.scripts.Uses;
@@ -84,6 +85,14 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
         super("network", "the pod network", Facts.class, 30);
         guard(Scope.CONFIGURE, new NetworkGuards.SamePodNetwork(), new NetworkGuards.SameSubnets());
         guard(
+                Scope.CONFIGURE,
+                HostGuard.of(
+                        "GrownSubnetFree",
+                        (view, host) -> host.member() && grows(view)
+                                ? Stream.concat(routes(view, host), neighbours(view, host))
+                                        .findFirst()
+                                : Optional.empty()));
+        guard(
                 Scope.JOIN,
                 new BareHostGuard("RoutesApart", this::routes),
                 new BareHostGuard("NeighboursApart", this::neighbours),
@@ -104,6 +113,13 @@ public final class NetworkCheck extends HostCheck<NetworkCheck.Facts> {
     /** The CNI configurations that are moved aside until a reset, because containerd could prefer them. */
     public List<String> movedAside(HostView host) {
         return host.facts().cluster().owner().isEmpty() ? of(host).configs() : List.of();
+    }
+
+    private static boolean grows(ClusterView view) {
+        return view.controlPlanes().stream()
+                .anyMatch(host -> view.manifest()
+                        .clusterNetwork()
+                        .growsFrom(host.facts().cluster().podSubnet()));
     }
 
     private Stream<Problem> routes(ClusterView view, HostView host) {

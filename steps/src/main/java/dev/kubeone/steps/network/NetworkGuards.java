@@ -2,6 +2,7 @@ package dev.kubeone.steps.network;
 
 import dev.kubeone.model.manifest.ClusterSubnet;
 import dev.kubeone.model.manifest.MissingPodNetwork;
+import dev.kubeone.model.plan.DriftKind;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.Guard;
 import dev.kubeone.steps.plan.HostGuard;
@@ -26,19 +27,29 @@ public final class NetworkGuards {
     }
 
     /**
-     * Blocks a change of the pod or Service subnet, because existing nodes and Services have addresses in the current ones.
+     * Blocks a change of a subnet, because nodes and Services have addresses in it. The pod subnet may grow.
      */
     public static final class SameSubnets extends HostGuard {
         @Override
         protected Optional<Problem> check(ClusterView view, HostView host) {
             var cluster = host.facts().cluster();
+            var pods = view.manifest().clusterNetwork().growsFrom(cluster.podSubnet())
+                    ? grownInPart(view)
+                    : changed(view, "podSubnet", cluster.podSubnet());
             return !host.member()
                     ? Optional.empty()
-                    : Stream.of(
-                                    changed(view, "podSubnet", cluster.podSubnet()),
-                                    changed(view, "serviceSubnet", cluster.serviceSubnet()))
+                    : Stream.of(pods, changed(view, "serviceSubnet", cluster.serviceSubnet()))
                             .flatMap(Optional::stream)
                             .findFirst();
+        }
+
+        /** New nodes would get ranges that the pod network rejects. */
+        private static Optional<Problem> grownInPart(ClusterView view) {
+            return view.fixes(DriftKind.files) && !view.fixes(DriftKind.addons)
+                    ? Problem.of(
+                            "the pod subnet grows, which also changes the pod network, but this run does not fix addons",
+                            "run kubeone-client apply")
+                    : Optional.empty();
         }
 
         /** @param is the controller manager's value: one subnet, or a comma-separated subnet per IP family */
@@ -52,7 +63,10 @@ public final class NetworkGuards {
                     ? Optional.empty()
                     : Problem.of(
                             "the cluster's " + field + " is " + is + ", but the manifest specifies "
-                                    + String.join(",", wanted) + "; it cannot be changed in a running cluster",
+                                    + String.join(",", wanted)
+                                    + (field.equals("podSubnet")
+                                            ? "; in a running cluster with Canal or flannel, the IPv4 subnet can only grow to a larger one that contains it"
+                                            : "; it cannot be changed in a running cluster"),
                             "revert clusterNetwork." + field
                                     + "; to use another subnet, install a new cluster and move the" + " workloads");
         }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
     "check/curl.sh",
     "services/service-probe.sh",
     "join/earlier-node.sh",
+    "kubelet/own-pods.sh",
     "kubelet/respawn.sh"
 })
 public final class RenewPodRange implements HostScript<RenewPodRange.Inputs> {

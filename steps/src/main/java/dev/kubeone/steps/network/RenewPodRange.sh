@@ -16,15 +16,6 @@ wait_until 60 "node $NODE to get a pod range" given ||
 in_range() { [[ -z $(bridge) || $(bridge) == "$(bridge_in "$(range)")" ]]; }
 all_routed() { [[ $ALONE == true ]] || routed; }
 
-# deploy_again <labels>: recreates a DaemonSet pod on this node. The kubelet is authorized to delete the pods of its node.
-deploy_again() {
-  kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=60s get pods -A --field-selector "spec.nodeName=$NODE" -l "$1" \
-    --no-headers -o custom-columns=:metadata.namespace,:metadata.name |
-    while read -r namespace name; do
-      kubectl --kubeconfig /etc/kubernetes/kubelet.conf -n "$namespace" delete pod "$name" --wait=false >/dev/null
-    done
-}
-
 # The flannel pod installs the plugin when it starts.
 configured() { for file in /etc/cni/net.d/*.conf*; do if [[ -e $file ]]; then return; fi; done; return 1; }
 has_plugin() { configured && { [[ ! -e /etc/cni/net.d/10-flannel.conflist || $(missing_plugin 10-flannel.conflist) != */flannel ]]; }; }

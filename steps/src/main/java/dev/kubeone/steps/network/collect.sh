@@ -5,18 +5,22 @@
 # Effect:  none
 
 addresses() {
-  local address own
+  local own
   # shellcheck disable=SC2153 # an input
   if own=$(ip -o address show to "$ADDRESS" 2>/dev/null) && [[ -z $own ]]; then
     fact missingAddress "$ADDRESS" "$(ip -o address show scope global | awk '{sub(/\/.*/, "", $4); print $4 " (" $2 ")"}')"
   fi
+}
+
+neighbours() {
+  local address
   while read -r address; do fact neighbours "$address" gateway; done < <(ip route show default | awk '$2 == "via" {print $3}')
   while read -r _ address _; do fact neighbours "$address" "name server"; done < <(
     grep -hs '^nameserver' /etc/resolv.conf /run/systemd/resolve/resolv.conf || true
   )
 }
 
-# routes: reports routes into the cluster's subnets. Routes of a previous pod network are ignored because they are replaced.
+# routes [a subnet to ignore]: reports routes into the cluster's subnets. Routes of a previous pod network are ignored because they are replaced.
 routes() {
   local network family destination route device
   for network in $NETWORKS; do
@@ -27,8 +31,17 @@ routes() {
       case $destination in blackhole | unreachable | prohibit) continue ;; esac
       case $device in cni* | flannel* | cali* | cilium* | lxc* | vxlan* | tunl* | kube-* | weave*) continue ;; esac
       fact routes "$destination" "$device"
-    done < <(ip "$family" route show root "$network" 2>/dev/null || true)
+    done < <(ip "$family" route show root "$network" 2>/dev/null | grep -vxFf <(if [[ -n ${1-} ]]; then ip route show root "$1"; fi) || true)
   done
+}
+
+# grown_subnet: while flannel has another subnet than the manifest, reports what is in the way. Its own routes are not.
+grown_subnet() {
+  local content
+  if load /run/flannel/subnet.env && [[ $content =~ FLANNEL_NETWORK=([0-9./]+) && " $NETWORKS " != *" ${BASH_REMATCH[1]} "* ]]; then
+    NETWORKS=${NETWORKS%% *} routes "${BASH_REMATCH[1]}"
+    neighbours
+  fi
 }
 
 # own_node: reads the Node with the kubelet's credentials. A Node that was deleted and registered again may get another pod CIDR,
@@ -89,6 +102,7 @@ if ! is_node; then
   if [[ $NETWORKS == *:* ]] && [[ ! -e $disabled || $(<$disabled) == 1 ]]; then fact ipv6Disabled; fi
   if has ip; then
     addresses
+    neighbours
     routes
   fi
   exit 0
@@ -104,5 +118,6 @@ if [[ $config == 10-@(flannel|canal).conflist ]]; then
   esac
   isolated_pods "$config"
 fi
+grown_subnet
 lost_address
 own_node

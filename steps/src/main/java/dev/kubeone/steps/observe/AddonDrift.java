@@ -59,7 +59,8 @@ public final class AddonDrift {
         try (var reads = new Reads()) {
             var cloud = reads.start(() -> credentials(api, request, secrets));
             var machines = reads.start(() -> machineCredentials(api, request, secrets));
-            var proxy = reads.start(() -> api.kubeadmAddons().kubeProxyDifferences(KubeProxyDocument.stated(manifest)));
+            var proxy = reads.start(
+                    () -> api.kubeadmAddons().kubeProxyDifferences(KubeProxyDocument.withPodSubnet(manifest)));
             var kubeadms = reads.start(() -> missing(api, facts.version(), manifest));
             var lost = reads.start(() -> UnmanagedValues.lost(
                     api.releases(), manifest, request.files().named()));

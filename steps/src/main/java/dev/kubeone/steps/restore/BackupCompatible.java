@@ -106,7 +106,10 @@ public final class BackupCompatible implements Guard {
     /** Nodes and Services in the backup have addresses in its subnets. */
     private static Optional<Problem> networks(ClusterView view, RestorePoint point) {
         var wanted = subnets(view.manifest());
+        var network = view.manifest().clusterNetwork();
         return point.manifest()
+                .filter(then -> !network.growsFrom(then.clusterNetwork().podSubnets())
+                        || !network.serviceSubnet().equals(then.clusterNetwork().serviceSubnet()))
                 .map(BackupCompatible::subnets)
                 .filter(was -> !was.equals(wanted))
                 .map(was -> new Problem(

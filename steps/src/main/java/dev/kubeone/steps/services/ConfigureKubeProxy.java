@@ -10,6 +10,7 @@ import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,8 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
     /** The name under which its differences are reported, and its key in the applied record. */
     public static final String NAME = "kube-proxy";
 
+    private static final int SECONDS_PER_NODE = 20;
+
     /**
      * Fields are JSON pointers.
      *
@@ -36,8 +39,7 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
     @Override
     public Optional<PlannedStep> needed(ClusterView view) {
         var fields = KubeProxyDocument.fields(view.manifest());
-        var recorded =
-                view.facts().api().applied().getOrDefault(NAME, "").lines().toList();
+        var recorded = recorded(view);
         var removed = recorded.stream().filter(field -> !fields.contains(field)).toList();
         var differences = Stream.concat(
                         view.facts().api().driftOf(NAME).stream(),
@@ -56,13 +58,29 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
                                 : differences)
                 .about(Subject.component(NAME))
                 .inputs(new Inputs(
-                        onlyRecords ? Map.of() : KubeProxyDocument.stated(view.manifest()),
+                        onlyRecords ? Map.of() : configuration(view, differences),
                         Optional.of(removed).filter(any -> !removed.isEmpty()),
                         Optional.of(String.join("\n", fields)).filter(text -> !text.isEmpty())))
-                .timeoutSeconds(180)
+                .timeoutSeconds(
+                        onlyRecords
+                                ? 180
+                                : 180
+                                        + SECONDS_PER_NODE
+                                                * view.facts().api().nodes().size())
                 .attempts(5)
                 .skippable()
                 .planned();
+    }
+
+    /** Returns the fields that earlier manifests have set. */
+    static List<String> recorded(ClusterView view) {
+        return view.facts().api().applied().getOrDefault(NAME, "").lines().toList();
+    }
+
+    private static Map<String, Object> configuration(ClusterView view, List<Difference> differences) {
+        return differences.stream().anyMatch(each -> each.path().endsWith(KubeProxyDocument.POD_SUBNET))
+                ? KubeProxyDocument.withPodSubnet(view.manifest())
+                : KubeProxyDocument.stated(view.manifest());
     }
 
     @Override
@@ -70,12 +88,22 @@ public final class ConfigureKubeProxy implements ClusterStep<ConfigureKubeProxy.
         var removed = inputs.removed().orElse(List.of());
         try (var api = context.api()) {
             var changed = api.kubeadmAddons().configureKubeProxy(inputs.configuration(), removed);
+            var restarts = changed || !inputs.configuration().isEmpty();
+            if (restarts) {
+                var limit = Duration.ofSeconds(context.input().step().policy().timeoutSeconds() - 30L);
+                context.progress()
+                        .await(
+                                "kube-proxy's pods to be replaced",
+                                limit,
+                                () -> api.workloads()
+                                        .readiness("kube-system", "DaemonSet/" + NAME)
+                                        .whyNotReady());
+            }
             inputs.fields()
                     .ifPresentOrElse(
                             fields -> api.applied().add(NAME, fields),
                             () -> api.applied().remove(NAME));
-            return new StepResult(
-                    changed, changed ? "configured; its pods are replaced node by node" : "up to date", 0);
+            return new StepResult(restarts, restarts ? "configured and restarted" : "up to date", 0);
         }
     }
 }

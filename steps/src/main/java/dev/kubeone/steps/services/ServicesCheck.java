@@ -30,24 +30,31 @@ public final class ServicesCheck extends HostCheck<ServicesCheck.Facts> {
      * @param refusedToPods the host reaches it, but the pod network does not
      * @param noProxy neither kube-proxy nor a replacement runs
      * @param dnsPacketsLost the address of CoreDNS's metrics, if responses from some of its pods time out
+     * @param proxyMode the mode of the running kube-proxy
+     * @param lacksIpvs whether the kernel lacks it; only checked if the manifest selects that mode
      */
     public record Facts(
             List<String> unrouted,
             Optional<FailedProbe> rulesMissing,
             Optional<FailedProbe> refusedToPods,
             Optional<FailedProbe> noProxy,
-            Optional<String> dnsPacketsLost) {}
+            Optional<String> dnsPacketsLost,
+            Optional<String> proxyMode,
+            boolean lacksIpvs) {}
 
     public record FailedProbe(String url, String reason) {}
 
     private ServicesCheck() {
         super("services", "Services", Facts.class, 45);
+        guard(Scope.CONFIGURE, new ProxyModeSupported());
         guard(Scope.JOIN, new BareHostGuard("ServicesRouted", this::unrouted));
     }
 
     @Override
     public Map<String, String> environment(KubeOneCluster manifest, HostConfig host) {
         return Map.of(
+                "IPVS",
+                String.valueOf(manifest.clusterNetwork().kubeProxy().ipvs() != null),
                 "SERVICES",
                 ClusterSubnet.of(manifest.clusterNetwork()).stream()
                         .filter(ClusterSubnet::ofServices)

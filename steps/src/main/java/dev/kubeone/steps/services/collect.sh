@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Purpose: probes the API's and DNS's Service addresses from a node. kubeadm gives them the first and the tenth address.
 # Inputs:  SERVICES   the Service subnets, separated by spaces
+#          IPVS       true if the manifest selects that mode of kube-proxy
 # Effect:  none
 
 # connects <address> [options of curl…]: whether the TCP handshake completes. It does for a server that hangs.
@@ -36,12 +37,14 @@ times_out() {
   ((code == 28))
 }
 
+if [[ $IPVS == true && ! -e /proc/net/ip_vs ]] && ! modprobe -nq ip_vs 2>/dev/null; then fact lacksIpvs; fi
 if ! is_node; then
   for network in $SERVICES; do
     if has ip && ! ip route get "${network%/*}" >/dev/null 2>&1; then fact unrouted "$network"; fi
   done
   exit 0
 fi
+if process=$(pgrep -xo kube-proxy) && mode=$(proxy_mode "$process"); then fact proxyMode "$mode"; fi
 api=$(service_address "${SERVICES%% *}" 1)
 dns=$(service_address "${SERVICES%% *}" 10):9153
 # CoreDNS's metrics are many full-size packets, also from pods on other nodes.

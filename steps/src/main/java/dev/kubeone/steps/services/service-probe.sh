@@ -25,13 +25,21 @@ ask_api() {
   return "$code"
 }
 
+# proxy_mode <process of kube-proxy>: prints the mode in which it runs, which may not be the one in its ConfigMap.
+proxy_mode() {
+  local address=127.0.0.1:10249 text='' config=/proc/$1/root/var/lib/kube-proxy/config.conf
+  if [[ -r $config ]]; then text=$(<"$config"); fi
+  if [[ $text =~ metricsBindAddress:\ *[\"\']?([][0-9a-f.:]+:[0-9]+) ]]; then address=${BASH_REMATCH[1]}; fi
+  curl -fs --noproxy '*' --max-time 3 "http://$address/proxyMode"
+}
+
 # service_rules_missing <address>: succeeds only if kube-proxy's rules were read and do not route the address. They are read with
 # the binaries of kube-proxy's own image, which use the same iptables backend as kube-proxy.
 service_rules_missing() {
   local address=${1//[][]/} save=iptables-save family=ip process mode rules
   if [[ $address == *:* ]]; then save=ip6tables-save family=ip6; fi
   process=$(pgrep -xo kube-proxy) || return 1
-  mode=$(curl -fs --noproxy '*' --max-time 3 http://127.0.0.1:10249/proxyMode) || return 1
+  mode=$(proxy_mode "$process") || return 1
   case $mode in
     iptables | ipvs)
       rules=$(timeout 5 nsenter -t "$process" -m "$save" -t nat 2>/dev/null) || return 1

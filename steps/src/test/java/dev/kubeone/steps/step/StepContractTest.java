@@ -136,6 +136,7 @@ class StepContractTest {
                         "SetNodeMetadata",
                         "StartControlPlane",
                         "StopControlPlane",
+                        "SwitchKubeProxy",
                         "TakeBackup",
                         "TrustCertificates",
                         "UncordonNode",

@@ -89,6 +89,13 @@ public record Fabric8KubeadmAddons(ApiCalls api) implements KubeadmAddons {
     }
 
     @Override
+    public void storeKubeProxySettings(Map<String, Object> settings) {
+        api.call(
+                "configure kube-proxy",
+                client -> ConflictRetry.change(() -> new KubeProxySettings(client).store(settings, List.of())));
+    }
+
+    @Override
     public void removeServerNames(List<String> names) {
         api.call(
                 "update kubeadm's configuration",

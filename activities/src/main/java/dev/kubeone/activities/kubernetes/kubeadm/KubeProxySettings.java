@@ -8,7 +8,9 @@ import dev.kubeone.activities.kubernetes.api.ConflictRetry;
 import dev.kubeone.activities.kubernetes.objects.IgnoredFields;
 import dev.kubeone.model.digest.Sha256;
 import dev.kubeone.model.fields.DurationText;
+import dev.kubeone.model.network.Cidr;
 import dev.kubeone.model.plan.Difference;
+import dev.kubeone.steps.kubeadm.KubeProxyDocument;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
@@ -45,7 +47,8 @@ record KubeProxySettings(KubernetesClient client) {
         return ConflictRetry.change(() -> bringOnce(wanted, removed));
     }
 
-    private boolean bringOnce(Map<String, Object> wanted, List<String> removed) {
+    /** Changes only the ConfigMap, and returns whether it did. */
+    boolean store(Map<String, Object> wanted, List<String> removed) {
         var map = map().get();
         var text = map == null ? null : map.getData().get(KEY);
         if (text == null) {
@@ -63,8 +66,17 @@ record KubeProxySettings(KubernetesClient client) {
             var merged = client.getKubernetesSerialization().asYaml(tree);
             client.resource(map)
                     .edit(is -> new ConfigMapBuilder(is).addToData(KEY, merged).build());
-            text = merged;
         }
+        return changed;
+    }
+
+    private boolean bringOnce(Map<String, Object> wanted, List<String> removed) {
+        var changed = store(wanted, removed);
+        var text = configuration();
+        if (text == null) {
+            return false;
+        }
+
         var proxied = !proxyVariables().isEmpty();
         if (proxied) {
             daemonSet().edit(is -> {
@@ -163,8 +175,11 @@ record KubeProxySettings(KubernetesClient client) {
         }
     }
 
-    /** An empty mode means iptables. */
+    /** An empty mode means iptables. The pod subnet is the user's, unless the manifest has grown it. */
     private static boolean same(String path, JsonNode is, JsonNode should) {
+        if (path.equals(KubeProxyDocument.POD_SUBNET)) {
+            return !Cidr.grows(is.asText(""), should.asText());
+        }
         if (path.equals("mode") && is.asText("").isEmpty()) {
             return should.asText().equals("iptables");
         }

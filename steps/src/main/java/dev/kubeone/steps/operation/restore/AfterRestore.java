@@ -48,7 +48,8 @@ final class AfterRestore {
                     .lane("cluster")
                     .add(update.planned(view, first, new RestoredNodes(view, point(view)).deleted()))
                     .add(publish.planned(first)
-                            .filter(any -> point(view).lineage().otherCas()));
+                            .filter(any -> point(view).lineage().otherCas()))
+                    .add(grownPodNetwork(view).toList());
         });
     }
 
@@ -86,7 +87,8 @@ final class AfterRestore {
             var backup = point(view).backup();
             var lane = outline.stage("Update kubeadm's objects").lane("cluster").add(addons(view, first, backup));
             if (followsManifest(view, first) && !backup.kubernetesVersion().equals(view.version())) {
-                coreDns(view).forEach(lane::add);
+                // kubeadm overwrites the manifest's settings for CoreDNS.
+                applyAgain(view, "coredns").forEach(lane::add);
             }
         });
     }
@@ -116,12 +118,21 @@ final class AfterRestore {
         return view.hosts().stream().filter(HostView::member).toList();
     }
 
-    /** kubeadm overwrites the manifest's settings for CoreDNS, so they are applied as in a new cluster. */
-    private static Stream<PlannedStep> coreDns(ClusterView view) {
+    /** The backup's pod network would reject the nodes in the part that was added later. */
+    private static Stream<PlannedStep> grownPodNetwork(ClusterView view) {
+        var network = view.manifest().clusterNetwork();
+        return point(view).manifest().stream()
+                .filter(then -> network.growsFrom(then.clusterNetwork().podSubnets()))
+                .flatMap(any -> network.cni().named().stream())
+                .flatMap(name -> applyAgain(view, name));
+    }
+
+    /** Applies a component as in a new cluster. */
+    private static Stream<PlannedStep> applyAgain(ClusterView view, String component) {
         var unapplied = view.seeing(new ClusterFacts(view.facts().hosts(), ApiFacts.NONE, FormerHosts.NONE));
         return FeatureIndex.onCluster().stream()
                 .flatMap(step -> step.all(unapplied).stream())
-                .filter(step -> step.subject().equals(Subject.component("coredns")));
+                .filter(step -> step.subject().equals(Subject.component(component)));
     }
 
     /** Whether kubeadm's configuration from the manifest describes the hosts. For an old release, only an upgrade writes it. */

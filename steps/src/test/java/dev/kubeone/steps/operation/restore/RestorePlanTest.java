@@ -17,6 +17,7 @@ import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.model.plan.Stage;
 import dev.kubeone.steps.Example;
 import dev.kubeone.steps.InstalledCluster;
+import dev.kubeone.steps.ObservedCluster;
 import dev.kubeone.steps.etcd.data.MemberData;
 import dev.kubeone.steps.plan.ClusterView;
 import dev.kubeone.steps.plan.DesiredCluster;
@@ -412,5 +413,36 @@ class RestorePlanTest {
         assertThat(plan.steps().filter(step -> step.name().startsWith("Join")))
                 .hasSize(3)
                 .allSatisfy(step -> assertThat(step.after()).contains("cp-1/PublishCa"));
+    }
+
+    @Test
+    void aBackupFromBeforeThePodSubnetGrewGetsTheCurrentPodNetwork() {
+        var view = InstalledCluster.view(OPTIONS, List.of(), UnaryOperator.identity());
+        var then = new ObservedCluster().with("clusterNetwork: {cni: {flannel: {}}}").manifest;
+        var now = then.toBuilder()
+                .clusterNetwork(then.clusterNetwork().toBuilder()
+                        .podSubnet("10.240.0.0/13")
+                        .build())
+                .build();
+        var plain = point(BACKUP, 900);
+        var point = new RestorePoint(
+                BACKUP,
+                NOW,
+                Optional.of(then),
+                plain.members(),
+                plain.objects(),
+                plain.lineage(),
+                plain.encryption(),
+                plain.changes());
+        var grown = ClusterView.of(
+                DesiredCluster.of(now, Example.COMPONENTS).with(RunOptions.of(OPTIONS)),
+                view.facts(),
+                OsCatalog.shipped());
+
+        var plan = Planner.plan(RunKind.RESTORE, grown.inspecting(point));
+
+        assertThat(plan.blockers()).isEmpty();
+        assertThat(plan.steps().map(PlannedStep::name))
+                .containsSubsequence("StartControlPlane", "ApplyComponent", "RestartNodeAgents");
     }
 }

@@ -197,7 +197,7 @@ record ClusterModel(SimulatedWorld world, String name) {
     Optional<String> whyNotAvailable(String key) {
         var record = record();
         var members = members();
-        var made = key.equals("kube-system/coredns")
+        var made = key.matches("kube-system/(coredns|kube-proxy)")
                 ? Long.valueOf(first(members).membership().sinceMs())
                 : record.deployments().get(key);
         if (made == null) {

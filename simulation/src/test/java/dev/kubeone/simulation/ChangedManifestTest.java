@@ -1,6 +1,7 @@
 package dev.kubeone.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.kubeone.activities.notices.Notices;
 import dev.kubeone.activities.observe.ObservationActivitiesImpl;
@@ -24,12 +25,16 @@ import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.RunKind;
 import dev.kubeone.steps.observe.HostObserver;
 import dev.kubeone.steps.planner.Steps;
+import dev.kubeone.steps.services.ConfigureKubeProxy;
+import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.StepContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,6 +112,19 @@ class ChangedManifestTest {
                         && plan.warnings().isEmpty())
                 .as("nothing to do")
                 .isFalse();
+    }
+
+    @Test
+    void aChangeOfKubeProxyFindsItsPods() throws IOException {
+        var inputs = new ConfigureKubeProxy.Inputs(Map.of("mode", "nftables"), Optional.empty(), Optional.empty());
+        var step = Need.of(new ConfigureKubeProxy(), "it differs")
+                .inputs(inputs)
+                .timeoutSeconds(40)
+                .planned()
+                .orElseThrow();
+        var manifest = ManifestText.with("{}");
+
+        assertThatCode(() -> run(manifest, step)).doesNotThrowAnyException();
     }
 
     private static Plan plan(RunKind kind, KubeOneCluster manifest) {

@@ -132,7 +132,7 @@ public final class ManifestReader {
         KubeOneCluster read = ClusterFields.SHAPE.read(root, YamlPath.ROOT, diagnostics);
         diagnostics.reportExposedSecrets();
         KubeOneCluster filled = ClusterDefaults.filled(read, KubernetesReleases.bundled());
-        Rules.all().forEach(rule -> rule.check(filled, diagnostics));
+        Rules.all().stream().takeWhile(any -> !diagnostics.full()).forEach(rule -> rule.check(filled, diagnostics));
         new FilesCheck(diagnostics.files(), diagnostics).check(filled);
         if (diagnostics.problems().isEmpty()) {
             reportGaps(filled, diagnostics);

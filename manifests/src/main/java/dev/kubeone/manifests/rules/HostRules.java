@@ -140,6 +140,9 @@ final class HostRules {
             Diagnostics diagnostics) {
         Map<Object, String> owners = new HashMap<>();
         for (PlacedHost placed : hosts) {
+            if (diagnostics.full()) {
+                return;
+            }
             for (String value : values.apply(placed.host())) {
                 String owner = value.isEmpty() ? null : owners.putIfAbsent(same(value), placed.path());
                 if (owner != null

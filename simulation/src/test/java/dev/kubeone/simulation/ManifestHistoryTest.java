@@ -40,7 +40,7 @@ class ManifestHistoryTest {
     /** These have no case: they need a provider, a chart repository or real host software, or are one-way by design. */
     private static final String ELSEWHERE =
             "cloudProvider\\..*|(machineController|operatingSystemManager)|helmReleases.*"
-                    + "|apiEndpoint\\.(host|port|virtualIP)|packageSources.*|addons(\\.deleteData)?|systemPackages";
+                    + "|apiEndpoint\\.(host|port|virtualIP)|packageSources.*|addons(\\.deleteData)?|systemPackages|clusterNetwork\\.podSubnet";
 
     /** @param common what both manifests have */
     private record Case(String field, String value, String common) {

@@ -32,7 +32,7 @@ final class ProxyModeSupported implements Guard {
                     blocker(
                             "",
                             "kube-proxy of Kubernetes " + view.version() + " does not support ipvs mode",
-                            "set clusterNetwork.kubeProxy to nftables: {} and run kubeone-client apply with the current Kubernetes version, then upgrade"));
+                            "set clusterNetwork.kubeProxy to {nftables: {}} and run kubeone-client apply with the current Kubernetes version, then upgrade"));
         }
         return wanted.stream()
                 .flatMap(mode -> hosts.stream()
@@ -50,12 +50,12 @@ final class ProxyModeSupported implements Guard {
         if (mode.equals("nftables") && BEFORE_NFTABLES.matcher(kernel).matches()) {
             return Problem.of(
                     "kube-proxy's nftables mode requires kernel 5.13 or newer, but the host runs " + kernel,
-                    "upgrade the kernel, or set clusterNetwork.kubeProxy to iptables: {}");
+                    "upgrade the kernel, or set clusterNetwork.kubeProxy to {iptables: {}}");
         }
         return mode.equals("ipvs") && ServicesCheck.SERVICES.of(host).lacksIpvs()
                 ? Problem.of(
                         "kube-proxy's ipvs mode requires the module ip_vs, which kernel " + kernel + " lacks",
-                        "install the kernel's modules, or set clusterNetwork.kubeProxy to iptables: {}")
+                        "install the kernel's modules, or set clusterNetwork.kubeProxy to {iptables: {}}")
                 : Optional.empty();
     }
 
@@ -67,7 +67,7 @@ final class ProxyModeSupported implements Guard {
                 .distinct()
                 .map(from -> "kube-proxy changes from " + from + " to " + to + " mode, in which " + ENTERING.get(to)
                         + (from.equals("ipvs")
-                                ? "; open connections to Services are closed, and the IPVS scheduler no longer applies"
+                                ? "; open connections to Services are closed, and the IPVS scheduler does not apply"
                                 : ""))
                 .toList();
     }

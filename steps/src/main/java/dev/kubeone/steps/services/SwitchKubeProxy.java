@@ -105,8 +105,8 @@ public final class SwitchKubeProxy implements HostScript<SwitchKubeProxy.Inputs>
                         failure.what(),
                         failure.where(),
                         failure.why() + ". " + outcome,
-                        "fix the cause on the host, then retry; or cancel this run, set clusterNetwork.kubeProxy to "
-                                + change.from() + ", and run kubeone-client apply",
+                        "fix the cause on the host, then retry; or cancel this run, set clusterNetwork.kubeProxy to {"
+                                + change.from() + ": {}}, and run kubeone-client apply",
                         cause);
     }
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Purpose: what Docker starts as process 1 of a lab host; it prepares the mounts and becomes systemd.
-# Inputs:  LAB_DNS: a name server for the host (default: none); files under /etc/lab
+# Inputs:  LAB_DNS: a name server for the host (default: none); LAB_IPV6: its IPv6 address; files under /etc/lab
 # Effect:  runs at every start of the host, so everything here may be done twice.
 set -eu
 
@@ -27,6 +27,12 @@ done
 # Docker's DNS at 127.0.0.11 makes CoreDNS find a forwarding loop (it would ask
 # itself). Nothing listens on the address below unless LAB_DNS names a server.
 printf 'nameserver %s\noptions timeout:1 attempts:1\n' "${LAB_DNS:-192.0.2.53}" >/etc/resolv.conf
+
+# Docker disables IPv6 in the lab's network. Hosts get no IPv6 gateway, so nothing can leave it.
+if [ -n "${LAB_IPV6:-}" ]; then
+  sysctl -q net.ipv6.conf.all.disable_ipv6=0
+  ip address replace "$LAB_IPV6/64" dev eth0 nodad
+fi
 
 # There is no /lib/modules for the running kernel. List what is built in, so that
 # "modprobe br_netfilter" says yes, as on an ordinary server.

@@ -11,7 +11,8 @@
 #          LAB_BALANCER_RISE: successful health checks, one per second, before a backend is used (default 1);
 #          LAB_CLOUD_CHECK: "INTERVAL TIMEOUT FAILURES SUCCESSES" for a load balancer that behaves like a cloud's;
 #          LAB_SEED: a directory with user-data and meta-data for cloud-init;
-#          LAB_NAMES=0: do not resolve public names to the lab's mirror; LAB_DNS: a name server
+#          LAB_NAMES=0: do not resolve public names to the lab's mirror; LAB_DNS: a name server;
+#          LAB_IPV6=1: give the host at .N the address fd00:1ab::N too
 # Effect:  creates containers with the label lab. Sets two conntrack limits on this machine, because
 #          kube-proxy cannot set them inside a host.
 set -euo pipefail
@@ -79,6 +80,7 @@ create_host() { # NAME ADDRESS ROLE SYSTEM
     its_image=$cloud_image
   fi
   if [[ -n ${LAB_DNS:-} ]]; then flags+=(-e "LAB_DNS=$LAB_DNS"); fi
+  if [[ ${LAB_IPV6:-} == 1 ]]; then flags+=(-e "LAB_IPV6=fd00:1ab::${2##*.}"); fi
   for capability in "${capabilities[@]}"; do flags+=(--cap-add "$capability"); done
   docker run -d --name "$1" --hostname "$1" --label lab=host --label "lab.prefix=$prefix" --label "lab.role=$3" \
     --network "$network" --ip "$2" "${flags[@]}" \

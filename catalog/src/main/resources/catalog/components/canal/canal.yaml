@@ -55,7 +55,8 @@ rules:
   - apiGroups: {{ $calico }}
     resources: [bgpconfigurations, bgppeers, clusterinformations, felixconfigurations, ippools]
     verbs: [create, update]
-  - {apiGroups: {{ $calico }}, resources: [caliconodestatuses], verbs: [update]}
+  - {apiGroups: {{ $calico }}, resources: [caliconodestatuses, ippools/status], verbs: [update]}
+  - {apiGroups: {{ $calico }}, resources: [ipamconfigs, ipamconfigurations], verbs: [get, create]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -81,7 +82,8 @@ rules:
   - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [get, list, watch]}
   - {apiGroups: [kubevirt.io], resources: [virtualmachineinstances, virtualmachines], verbs: [get, list, watch]}
   - {apiGroups: [crd.projectcalico.org], resources: ["*"], verbs: [get, list, watch]}
-  - {apiGroups: {{ $calico }}, resources: [ippools, ipreservations], verbs: [list, watch]}
+  - {apiGroups: {{ $calico }}, resources: [ipreservations], verbs: [list, watch]}
+  - {apiGroups: {{ $calico }}, resources: [ippools, ippools/status], verbs: [list, watch, update]}
   - apiGroups: {{ $calico }}
     resources: [blockaffinities, hostendpoints, ipamblocks, ipamconfigs, ipamconfigurations, ipamhandles, tiers]
     verbs: [get, list, watch, create, update, delete]
@@ -125,7 +127,7 @@ data:
   cni_network_config: |-
     {
       "name": "k8s-pod-network",
-      "cniVersion": "0.3.1",
+      "cniVersion": "1.0.0",
       "plugins": [
         {
           "type": "calico",
@@ -175,9 +177,16 @@ spec:
       nodeSelector: {kubernetes.io/os: linux}
       tolerations: [{operator: Exists}]
       initContainers:
+        # Provides portmap and the other standard plugins to the installer.
+        - name: cni-plugins
+          image: "{{ .Images.plugins }}"
+          securityContext: {runAsUser: 0}
+          volumeMounts:
+            - {name: cni-plugins-stage, mountPath: /stage}
         - name: install-cni
-          image: "{{ .Images.cni }}"
-          command: [/opt/cni/bin/install]
+          image: "{{ .Images.calico }}"
+          command: [/usr/bin/calico]
+          args: [component, cni, install]
           env:
             - {name: CALICO_CNI_SERVICE_ACCOUNT, valueFrom: {fieldRef: {fieldPath: spec.serviceAccountName}}}
             - {name: KUBERNETES_NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
@@ -185,8 +194,9 @@ spec:
             - {name: CNI_NETWORK_CONFIG, valueFrom: {configMapKeyRef: {name: canal-config, key: cni_network_config}}}
             - {name: CNI_MTU, value: "{{ $network.CNI.Canal.MTU }}"}
             - {name: SLEEP, value: "false"}
-          securityContext: {privileged: true}
+          securityContext: {privileged: true, runAsUser: 0}
           volumeMounts:
+            - {name: cni-plugins-stage, mountPath: /opt/cni/bin}
             - {name: cni-bin-dir, mountPath: /host/opt/cni/bin}
             - {name: cni-net-dir, mountPath: /host/etc/cni/net.d}
       containers:
@@ -217,9 +227,9 @@ spec:
           resources:
             requests: {cpu: "{{ .Params.RequestsCPU | default "250m" }}"}
           lifecycle:
-            preStop: {exec: {command: [/bin/calico-node, -shutdown]}}
+            preStop: {exec: {command: [calico, component, node, shutdown]}}
           livenessProbe:
-            exec: {command: [/bin/calico-node, -felix-live]}
+            exec: {command: [calico, component, node, health, --felix-live]}
             initialDelaySeconds: 10
             periodSeconds: 10
             timeoutSeconds: 10
@@ -271,6 +281,7 @@ spec:
         - {name: cni-log-dir, hostPath: {path: /var/log/calico/cni, type: DirectoryOrCreate}}
         - {name: policysync, hostPath: {path: /var/run/nodeagent, type: DirectoryOrCreate}}
         - {name: flannel-cfg, configMap: {name: canal-config}}
+        - {name: cni-plugins-stage, emptyDir: {}}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -295,18 +306,20 @@ spec:
         - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
       containers:
         - name: calico-kube-controllers
-          image: "{{ .Images.controllers }}"
+          image: "{{ .Images.calico }}"
+          args: [component, kube-controllers, --health-port=9440]
           env:
+            - {name: CALICO_NODE_DAEMONSET_NAME, value: canal}
             - {name: DATASTORE_TYPE, value: kubernetes}
             - {name: ENABLED_CONTROLLERS, value: "node,loadbalancer"}
           securityContext: {runAsNonRoot: true}
           livenessProbe:
-            exec: {command: [/usr/bin/check-status, -l]}
+            exec: {command: [/usr/bin/calico, health, --port=9440, --type=liveness]}
             initialDelaySeconds: 10
             timeoutSeconds: 10
             failureThreshold: 6
           readinessProbe:
-            exec: {command: [/usr/bin/check-status, -r]}
+            exec: {command: [/usr/bin/calico, health, --port=9440, --type=readiness]}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

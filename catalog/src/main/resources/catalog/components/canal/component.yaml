@@ -11,17 +11,17 @@ amd64Flags: [cx16, lahf_lm, pni, popcnt, sse4_1, sse4_2, ssse3]
 namespace: kube-system
 ready: [DaemonSet/canal, Deployment/calico-kube-controllers]
 images:
-  cni: quay.io/calico/cni:v3.32.1
-  node: quay.io/calico/node:v3.32.1
-  controllers: quay.io/calico/kube-controllers:v3.32.1
+  calico: quay.io/calico/calico:v3.33.1
+  node: quay.io/calico/node:v3.33.1
+  plugins: quay.io/calico/third-party-cni-plugins:v3.33.1
   flannel: ghcr.io/flannel-io/flannel:v0.28.10
 manifests: [resources.yaml, canal.yaml]
 upstream:
   project: https://github.com/projectcalico/calico
-  version: v3.32.1
+  version: v3.33.1
   license: Apache-2.0
   comparedWith:
-    - https://github.com/projectcalico/calico/blob/v3.32.1/manifests/canal.yaml
+    - https://github.com/projectcalico/calico/blob/v3.33.1/manifests/canal.yaml
   differences:
     - in: [ServiceAccount/calico-kube-controllers]
       missing:

@@ -2,6 +2,7 @@
 {{- $defaults := dict
   "FelixConfiguration" (dict "nftablesMode" "Auto")
   "GlobalNetworkPolicy" (dict "tier" "default")
+  "IPPool" (dict "assignmentMode" "Automatic" "ipipMode" "Never" "nodeSelector" "all()" "vxlanMode" "Never")
   "NetworkPolicy" (dict "tier" "default")
   "StagedGlobalNetworkPolicy" (dict "tier" "default" "stagedAction" "Set")
   "StagedKubernetesNetworkPolicy" (dict "stagedAction" "Set")
@@ -29,7 +30,7 @@ spec:
     - name: v1
       served: true
       storage: true
-      {{- if eq $kind "KubeControllersConfiguration" }}
+      {{- if has $kind (list "CalicoNodeStatus" "IPPool" "KubeControllersConfiguration" "Tier") }}
       subresources: {status: {}}
       {{- end }}
       schema:

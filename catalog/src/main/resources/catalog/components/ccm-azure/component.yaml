@@ -10,20 +10,22 @@ images:
   controller:
     "1.33": mcr.microsoft.com/oss/kubernetes/azure-cloud-controller-manager:v1.33.3
     "1.34": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.34.10
-    "1.35": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.35.5
-    "1.36": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.36.1
+    "1.35": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.35.9
+    "1.36": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.36.7
+    "1.37": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.37.0
   nodes:
     "1.33": mcr.microsoft.com/oss/kubernetes/azure-cloud-node-manager:v1.33.3
     "1.34": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.34.10
-    "1.35": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.35.5
-    "1.36": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.36.1
+    "1.35": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.35.9
+    "1.36": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.36.7
+    "1.37": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.37.0
 manifests: [controller.yaml, nodes.yaml]
 upstream:
   project: https://github.com/kubernetes-sigs/cloud-provider-azure
-  version: v1.36.1
+  version: v1.37.0
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubernetes-sigs/cloud-provider-azure/tree/v1.36.1/helm/cloud-provider-azure
+    - https://github.com/kubernetes-sigs/cloud-provider-azure/tree/v1.37.0/helm/cloud-provider-azure
   helmValues: [infra.clusterName=example]
   differences:
     - in: [User/cloud-controller-manager]

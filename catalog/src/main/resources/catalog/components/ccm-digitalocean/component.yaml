@@ -6,11 +6,11 @@ reads: [credentials]
 namespace: kube-system
 ready: [Deployment/digitalocean-cloud-controller-manager]
 images:
-  controller: docker.io/digitalocean/digitalocean-cloud-controller-manager:v0.1.67
+  controller: docker.io/digitalocean/digitalocean-cloud-controller-manager:v0.1.71
 manifests: [controller.yaml]
 upstream:
   project: https://github.com/digitalocean/digitalocean-cloud-controller-manager
-  version: v0.1.67
+  version: v0.1.71
   license: Apache-2.0
   comparedWith:
-    - https://github.com/digitalocean/digitalocean-cloud-controller-manager/blob/v0.1.67/releases/digitalocean-cloud-controller-manager/v0.1.67.yml
+    - https://github.com/digitalocean/digitalocean-cloud-controller-manager/blob/v0.1.71/releases/digitalocean-cloud-controller-manager/v0.1.71.yml

@@ -8,14 +8,14 @@ reads: [credentials, cloudConfig]
 namespace: kube-system
 ready: [DaemonSet/cloud-controller-manager]
 images:
-  controller: registry.k8s.io/cloud-provider-gcp/cloud-controller-manager:v36.0.7
+  controller: registry.k8s.io/cloud-provider-gcp/cloud-controller-manager:v37.0.1
 manifests: [controller.yaml]
 upstream:
   project: https://github.com/kubernetes/cloud-provider-gcp
-  version: v36.0.7
+  version: v37.0.1
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubernetes/cloud-provider-gcp/blob/v36.0.7/deploy/packages/default/manifest.yaml
+    - https://github.com/kubernetes/cloud-provider-gcp/blob/v37.0.1/deploy/packages/default/manifest.yaml
   differences:
     - in: [ServiceAccount/cloud-node-controller]
       missing: [all permissions]

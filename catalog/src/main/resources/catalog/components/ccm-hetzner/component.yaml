@@ -6,14 +6,14 @@ reads: [credentials]
 namespace: kube-system
 ready: [Deployment/hcloud-cloud-controller-manager]
 images:
-  controller: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.34.0
+  controller: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.39.2
 manifests: [controller.yaml]
 upstream:
   project: https://github.com/hetznercloud/hcloud-cloud-controller-manager
-  version: v1.34.0
+  version: v1.39.2
   license: Apache-2.0
   comparedWith:
-    - https://github.com/hetznercloud/hcloud-cloud-controller-manager/blob/v1.34.0/deploy/ccm-networks.yaml
+    - https://github.com/hetznercloud/hcloud-cloud-controller-manager/blob/v1.39.2/deploy/ccm-networks.yaml
   differences:
     - in: [Deployment/hcloud-cloud-controller-manager]
       missing:

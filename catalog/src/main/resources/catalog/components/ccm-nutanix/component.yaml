@@ -6,12 +6,12 @@ reads: [credentials]
 namespace: kube-system
 ready: [Deployment/nutanix-cloud-controller-manager]
 images:
-  controller: ghcr.io/nutanix-cloud-native/cloud-provider-nutanix/controller:v0.5.2
+  controller: ghcr.io/nutanix-cloud-native/cloud-provider-nutanix/controller:v0.6.3
 manifests: [controller.yaml]
 upstream:
   project: https://github.com/nutanix-cloud-native/cloud-provider-nutanix
-  version: v0.5.2
+  version: v0.6.3
   license: Apache-2.0
   comparedWith:
-    - https://github.com/nutanix-cloud-native/cloud-provider-nutanix/blob/v0.5.2/manifests/cloud-provider-nutanix-deployment.yaml
-    - https://github.com/nutanix-cloud-native/cloud-provider-nutanix/blob/v0.5.2/manifests/rbac.yaml
+    - https://github.com/nutanix-cloud-native/cloud-provider-nutanix/blob/v0.6.3/manifests/cloud-provider-nutanix-deployment.yaml
+    - https://github.com/nutanix-cloud-native/cloud-provider-nutanix/blob/v0.6.3/manifests/rbac.yaml

@@ -13,14 +13,14 @@ images:
     "1.34": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.34.1
     "1.35": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.35.0
     "1.36": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.36.0
+    "1.37": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.37.1
 manifests: [controller.yaml]
 upstream:
   project: https://github.com/kubernetes/cloud-provider-openstack
-  version: v1.36.0
+  version: v1.37.1
   license: Apache-2.0
-  # The chart depends on a library chart, which only supplies labels.
   comparedWith:
-    - https://github.com/kubernetes/cloud-provider-openstack/tree/v1.36.0/charts/openstack-cloud-controller-manager
+    - https://github.com/kubernetes/cloud-provider-openstack/tree/v1.37.1/charts/openstack-cloud-controller-manager
   helmValues: [cluster.name=example]
   differences:
     - in: [DaemonSet/openstack-cloud-controller-manager]

@@ -44,7 +44,7 @@ spec:
       serviceAccountName: cloud-controller-manager
       priorityClassName: system-cluster-critical
       hostNetwork: true
-      securityContext: {runAsUser: 1001}
+      securityContext: {runAsUser: 1001, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       nodeSelector: {node-role.kubernetes.io/control-plane: ""}
       tolerations:
         - {key: node.cloudprovider.kubernetes.io/uninitialized, value: "true", effect: NoSchedule}
@@ -64,6 +64,10 @@ spec:
             - --bind-address=127.0.0.1
           resources:
             requests: {cpu: 200m}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: cloud-config, mountPath: /etc/config, readOnly: true}
             - {name: ca-certs, mountPath: /etc/ssl/certs, readOnly: true}

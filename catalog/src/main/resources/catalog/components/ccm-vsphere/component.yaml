@@ -12,13 +12,14 @@ images:
     "1.34": registry.k8s.io/cloud-pv-vsphere/cloud-provider-vsphere:v1.34.0
     "1.35": registry.k8s.io/cloud-pv-vsphere/cloud-provider-vsphere:v1.35.1
     "1.36": registry.k8s.io/cloud-pv-vsphere/cloud-provider-vsphere:v1.36.0
+    "1.37": registry.k8s.io/cloud-pv-vsphere/cloud-provider-vsphere:v1.37.0
 manifests: [controller.yaml]
 upstream:
   project: https://github.com/kubernetes/cloud-provider-vsphere
-  version: v1.36.0
+  version: v1.37.0
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubernetes/cloud-provider-vsphere/tree/v1.36.0/charts/vsphere-cpi
+    - https://github.com/kubernetes/cloud-provider-vsphere/tree/v1.37.0/charts/vsphere-cpi
   helmValues: [config.enabled=true]
   differences:
     - in: [User/cloud-controller-manager]

@@ -14,6 +14,7 @@ rules:
   - {apiGroups: [""], resources: [serviceaccounts, endpoints], verbs: [create, get, list, watch, update]}
   - {apiGroups: [""], resources: [persistentvolumes], verbs: [get, list, update, watch]}
   - {apiGroups: [""], resources: [secrets], verbs: [get, list, watch]}
+  - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, watch]}
   - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, get, list, watch, update]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -19,9 +19,9 @@ rules:
   - {apiGroups: [""], resources: [events], verbs: [create, patch]}
   # What it needs to know of pods that wait for a node, to tell which machine would have room for them.
   - apiGroups: [""]
-    resources: [configmaps, namespaces, persistentvolumeclaims, persistentvolumes, pods, replicationcontrollers, services]
+    resources: [configmaps, namespaces, persistentvolumeclaims, persistentvolumes, pods, podtemplates, replicationcontrollers, services]
     verbs: [get, list, watch]
-  - {apiGroups: [apps], resources: [daemonsets, replicasets, statefulsets], verbs: [get, list, watch]}
+  - {apiGroups: [apps], resources: [daemonsets, deployments, replicasets, statefulsets], verbs: [get, list, watch]}
   - {apiGroups: [batch], resources: [cronjobs, jobs], verbs: [get, list, watch]}
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, list, watch]}
   - {apiGroups: [resource.k8s.io], resources: [deviceclasses, resourceclaims, resourceslices], verbs: [get, list, watch]}

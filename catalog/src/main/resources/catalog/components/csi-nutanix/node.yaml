@@ -41,21 +41,32 @@ spec:
             - --nodeid=$(NODE_ID)
             - --drivername=csi.nutanix.com
             - --max-volumes-per-node=64
+            - --force-detach-existing-client-in-pe-mode=true
+            - --enable-rw-multi-support=false
+            - --use-mixed-mode=false
+            - --enable-chroot=false
+            - --metrics-port=9814
           env:
             - {name: NODE_ID, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
             - {name: CSI_SECRET_DIR, value: /var/run/ntnx-secret-dir}
             - {name: CSI_INIT_CONFIGMAP_NAME, value: ntnx-init-configmap}
             - {name: CSI_INIT_CONFIGMAP_NAMESPACE, value: kube-system}
             - {name: NODE_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
+            - {name: CSI_JWT_TOKEN_FILE, value: ntnx-jwt-secret}
+            - {name: CSI_JWT_TOKEN_DIR, value: /var/run/ntnx-token-dir}
+            - {name: CSI_PE_SECRET_DIR, value: /var/run/ntnx-pe-secret-dir}
+            - {name: CSI_PROJECT_DEPLOYMENT_INFO_CONFIGMAP_NAME, value: nutanix-csi-storage-project-deployment-info}
+            - {name: RELEASE_NAMESPACE, value: kube-system}
             - {name: CSI_PLUGIN_TYPE, value: NODE_PLUGIN}
           ports:
             - {name: healthz, containerPort: 9808}
+            - {name: metrics, containerPort: 9814}
           livenessProbe:
             httpGet: {path: /healthz, port: healthz}
             initialDelaySeconds: 60
             periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 5
+            timeoutSeconds: 10
+            failureThreshold: 6
           resources: {requests: {cpu: 100m, memory: 200Mi}}
           securityContext: {privileged: true}
           volumeMounts:
@@ -64,6 +75,7 @@ spec:
             - {name: dev, mountPath: /dev}
             - {name: prism, mountPath: /var/run/ntnx-secret-dir, readOnly: true}
             - {name: iscsi, mountPath: /etc/iscsi}
+            - {name: dbus, mountPath: /var/run/dbus/system_bus_socket}
             - {name: root, mountPath: /host, mountPropagation: Bidirectional}
         - name: node-driver-registrar
           image: "{{ .Images.registrar }}"
@@ -88,5 +100,6 @@ spec:
         - {name: kubelet, hostPath: {path: /var/lib/kubelet, type: Directory}}
         - {name: dev, hostPath: {path: /dev, type: Directory}}
         - {name: iscsi, hostPath: {path: /etc/iscsi, type: DirectoryOrCreate}}
+        - {name: dbus, hostPath: {path: /var/run/dbus/system_bus_socket}}
         - {name: root, hostPath: {path: /, type: Directory}}
         - {name: prism, secret: {secretName: ntnx-pc-secret}}

@@ -1,10 +1,11 @@
 # Volumes are provisioned in the infrastructure cluster, with its default StorageClass or the one in the parameter
-# INFRA_STORAGE_CLASS.
+# INFRA_STORAGE_CLASS. KubeOne 1.15 runs the node plugin through an operator, and two plugins must not share a node. Before you
+# adopt such a cluster, run `kubectl delete namespace kubevirt-csi-driver`. Keep the Tenant, because it owns the storage classes.
 name: csi-kubevirt
 title: deploy KubeVirt's storage driver
 gives: volumes from the infrastructure cluster
 wanted: cloudProvider.kubevirt and not cloudProvider.disableBundledCSIDrivers
-needs: [default-storage-class]
+needs: [csi-external-snapshotter, default-storage-class]
 reads: [credentials]
 namespace: kube-system
 ready: [Deployment/kubevirt-csi-controller, DaemonSet/kubevirt-csi-node]
@@ -14,15 +15,18 @@ images:
   liveness: quay.io/openshift/origin-csi-livenessprobe:4.20.0
   provisioner: quay.io/openshift/origin-csi-external-provisioner:4.20.0
   attacher: quay.io/openshift/origin-csi-external-attacher:4.20.0
+  resizer: registry.k8s.io/sig-storage/csi-resizer:v2.2.1
+  snapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.6.0
 manifests: [controller.yaml, node.yaml, driver.yaml]
 upstream:
   project: https://github.com/kubermatic/kubevirt-csi-driver
   version: v0.4.5
   license: Apache-2.0
-  # KubeOne's manifest for this driver.
+  # KubeOne's manifests for this driver. The node plugin's is that of 1.14, because 1.15 generates it in an operator.
+  # Template expressions other than images are replaced by VALUE.
   comparedWith:
     - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/csi-kubevirt/1-kubevirt-csi-driver.yaml
-    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/csi-kubevirt/2-kubevirt-csi-controller.yaml
+    - https://github.com/kubermatic/kubeone/blob/v1.15.2/addons/csi-kubevirt/3-kubevirt-csi-controller.yaml
   differences:
     - in: [ServiceAccount/kubevirt-csi-node-sa, ServiceAccount/kubevirt-csi-controller-sa]
       missing:
@@ -45,7 +49,7 @@ upstream:
       reason: The attacher only patches this status.
     - in: [ServiceAccount/kubevirt-csi-controller-sa]
       missing: [permission update volumesnapshots/status.snapshot.storage.k8s.io]
-      reason: No snapshotter sidecar runs.
+      reason: Only the snapshot controller updates this status.
     - in: [Deployment/kubevirt-csi-controller]
       missing:
         - flag --csi-address=/var/lib/csi/sockets/pluginproxy/csi.sock
@@ -61,5 +65,5 @@ upstream:
         - mount /var/run/secrets/infracluster
       reason: The kubeconfig is mounted at /etc/kubernetes/infra.
     - in: [Deployment/kubevirt-csi-controller/csi-driver]
-      missing: [env INFRA_STORAGE_CLASS_ENFORCEMENT]
-      reason: Upstream reads it from an optional ConfigMap key that it does not set.
+      missing: [flag --infra-cluster-namespace=VALUE]
+      reason: Upstream has a template placeholder here; ours is the value from the cluster manifest.

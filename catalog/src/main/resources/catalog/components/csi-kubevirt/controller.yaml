@@ -8,7 +8,7 @@ kind: ClusterRole
 metadata: {name: csi-kubevirt-controller}
 rules:
   - {apiGroups: [""], resources: [persistentvolumes], verbs: [get, list, watch, create, update, patch, delete]}
-  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, watch, update]}
+  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, watch, update, patch]}
   - {apiGroups: [""], resources: [persistentvolumeclaims/status], verbs: [update, patch]}
   - {apiGroups: [""], resources: [nodes, pods], verbs: [get, list, watch]}
   - {apiGroups: [""], resources: [events], verbs: [get, list, watch, create, update, patch]}
@@ -106,6 +106,23 @@ spec:
             - --csi-address=/csi/csi.sock
             - --timeout=3m
             - --retry-interval-max=1m
+          resources: {requests: {cpu: 10m, memory: 20Mi}}
+          volumeMounts:
+            - {name: socket, mountPath: /csi}
+        - name: csi-resizer
+          image: "{{ .Images.resizer }}"
+          args:
+            - --csi-address=/csi/csi.sock
+            - --timeout=3m
+            - --handle-volume-inuse-error=false
+          resources: {requests: {cpu: 10m, memory: 20Mi}}
+          volumeMounts:
+            - {name: socket, mountPath: /csi}
+        - name: csi-snapshotter
+          image: "{{ .Images.snapshotter }}"
+          args:
+            - --csi-address=/csi/csi.sock
+            - --timeout=3m
           resources: {requests: {cpu: 10m, memory: 20Mi}}
           volumeMounts:
             - {name: socket, mountPath: /csi}

@@ -84,7 +84,7 @@ class ProviderPagesTest {
         assertThat(lacking)
                 .containsExactly(
                         "hetzner: volume snapshots",
-                        "kubevirt: volume snapshots",
+                        "kubevirt: a default snapshot class",
                         "equinixmetal: an example",
                         "vmwareCloudDirector: a cloud controller manager",
                         "vmwareCloudDirector: volume snapshots");
@@ -124,8 +124,10 @@ class ProviderPagesTest {
         if (!isDefault(objects, "StorageClass")) {
             lacking.add("a default storage class");
         }
-        if (!isDefault(objects, "VolumeSnapshotClass")) {
+        if (components(provider).stream().noneMatch(each -> each.name().equals("csi-external-snapshotter"))) {
             lacking.add("volume snapshots");
+        } else if (!isDefault(objects, "VolumeSnapshotClass")) {
+            lacking.add("a default snapshot class");
         }
         return lacking;
     }

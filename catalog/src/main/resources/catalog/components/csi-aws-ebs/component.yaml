@@ -8,20 +8,20 @@ reads: [credentials]
 namespace: kube-system
 ready: [Deployment/ebs-csi-controller, DaemonSet/ebs-csi-node]
 images:
-  driver: public.ecr.aws/ebs-csi-driver/aws-ebs-csi-driver:v1.61.1
-  attacher: public.ecr.aws/csi-components/csi-attacher:v4.12.0-eksbuild.2
-  liveness: public.ecr.aws/csi-components/livenessprobe:v2.19.0-eksbuild.2
-  registrar: public.ecr.aws/csi-components/csi-node-driver-registrar:v2.17.0-eksbuild.2
-  provisioner: public.ecr.aws/csi-components/csi-provisioner:v6.2.0-eksbuild.7
-  resizer: public.ecr.aws/csi-components/csi-resizer:v2.2.0-eksbuild.2
-  snapshotter: public.ecr.aws/csi-components/csi-snapshotter:v8.6.0-eksbuild.2
+  driver: public.ecr.aws/ebs-csi-driver/aws-ebs-csi-driver:v1.67.2
+  attacher: public.ecr.aws/csi-components/csi-attacher:v4.13.0-eksbuild.3
+  liveness: public.ecr.aws/csi-components/livenessprobe:v2.20.0-eksbuild.3
+  registrar: public.ecr.aws/csi-components/csi-node-driver-registrar:v2.18.0-eksbuild.3
+  provisioner: public.ecr.aws/csi-components/csi-provisioner:v6.4.0-eksbuild.3
+  resizer: public.ecr.aws/csi-components/csi-resizer:v2.3.0-eksbuild.3
+  snapshotter: public.ecr.aws/csi-components/csi-snapshotter:v8.7.0-eksbuild.2
 manifests: [controller.yaml, node.yaml, driver.yaml]
 upstream:
   project: https://github.com/kubernetes-sigs/aws-ebs-csi-driver
-  version: v1.61.1
+  version: v1.67.2
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/tree/v1.61.1/charts/aws-ebs-csi-driver
+    - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/tree/helm-chart-aws-ebs-csi-driver-2.67.2/charts/aws-ebs-csi-driver
   helmValues: [sidecars.snapshotter.forceEnable=true, node.enableWindows=false]
   cluster: {addons: {addons: [{name: csi-aws-ebs, params: {STATIC_CREDENTIALS: "true"}}]}}
   differences:
@@ -30,7 +30,7 @@ upstream:
         - permission get+list+watch volumegroupsnapshotclasses.groupsnapshot.storage.k8s.io
         - permission get+list+patch+update+watch volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io
         - permission patch+update volumegroupsnapshotcontents/status.groupsnapshot.storage.k8s.io
-      reason: Volume group snapshots are disabled by default, and their CRDs are not installed.
+      reason: Volume group snapshots are disabled with a feature gate, and their CRDs are not installed.
     - in: [Deployment/ebs-csi-controller, DaemonSet/ebs-csi-node]
       missing:
         - flag --csi-address=/var/lib/csi/sockets/pluginproxy/csi.sock
@@ -52,8 +52,7 @@ upstream:
       reason: The user agent and the AWS endpoints are not customized.
     - in: [Deployment/ebs-csi-controller/csi-provisioner, Deployment/ebs-csi-controller/csi-resizer]
       missing: [flag --feature-gates=VolumeAttributesClass=false, env ENABLE_VAC_FALLBACK]
-      reason: These are for clusters without the v1 VolumeAttributesClass API. The resizer detects that itself, and the
-        provisioner queries the API only for a claim that names a class.
+      reason: These are for clusters without the v1 VolumeAttributesClass API, which both sidecars detect themselves.
     - in: [Deployment/ebs-csi-controller/csi-attacher]
       missing: [flag --feature-gates=MutableCSINodeAllocatableCount=true]
       reason: This feature gate is enabled by default in this version of the attacher.

@@ -131,6 +131,7 @@ spec:
           image: "{{ .Images.snapshotter }}"
           args:
             - --csi-address=/csi/csi.sock
+            - --feature-gates=CSIVolumeGroupSnapshot=false
             - --leader-election=true
             - --extra-create-metadata
             - --worker-threads=100

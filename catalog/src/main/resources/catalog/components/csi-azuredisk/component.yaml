@@ -7,20 +7,20 @@ reads: [cloudConfig]
 namespace: kube-system
 ready: [Deployment/csi-azuredisk-controller, DaemonSet/csi-azuredisk-node]
 images:
-  driver: mcr.microsoft.com/oss/v2/kubernetes-csi/azuredisk-csi:v1.34.4
-  attacher: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-attacher:v4.11.0
-  liveness: mcr.microsoft.com/oss/v2/kubernetes-csi/livenessprobe:v2.18.0
-  registrar: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-node-driver-registrar:v2.16.0
-  provisioner: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-provisioner:v6.2.0
-  resizer: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-resizer:v2.1.0
-  snapshotter: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-snapshotter:v8.5.0
+  driver: mcr.microsoft.com/oss/v2/kubernetes-csi/azuredisk-csi:v1.36.1
+  attacher: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-attacher:v4.12.0
+  liveness: mcr.microsoft.com/oss/v2/kubernetes-csi/livenessprobe:v2.19.0
+  registrar: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-node-driver-registrar:v2.17.0
+  provisioner: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-provisioner:v6.3.0
+  resizer: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-resizer:v2.2.1
+  snapshotter: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-snapshotter:v8.6.0
 manifests: [controller.yaml, node.yaml, driver.yaml]
 upstream:
   project: https://github.com/kubernetes-sigs/azuredisk-csi-driver
-  version: v1.34.4
+  version: v1.36.1
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubernetes-sigs/azuredisk-csi-driver/tree/v1.34.4/charts/v1.34.4/azuredisk-csi-driver
+    - https://github.com/kubernetes-sigs/azuredisk-csi-driver/tree/v1.36.1/charts/v1.36.1/azuredisk-csi-driver
   helmValues: [windows.enabled=false, controller.cloudConfigSecretName=cloud-config, node.cloudConfigSecretName=cloud-config]
   differences:
     - in: [ServiceAccount/csi-azuredisk-controller-sa]
@@ -76,4 +76,6 @@ upstream:
         - flag --kube-api-burst
         - flag --enable-traffic-manager
         - flag --traffic-manager-port
+        - flag --feature-gates=NodeDrivenAttachDetach=false
+        - "flag --feature-gates=NodeDrivenAttachDetach=false,KataMount=false"
       reason: Upstream sets the binary's default value.

@@ -77,7 +77,7 @@ spec:
             - --cloud-config-secret-namespace=kube-system
             - --allow-empty-cloud-config=false
             - --check-disk-lun-collision=true
-            - --vmss-detach-timeout-seconds=20
+            - --vmss-detach-timeout-seconds=200
           livenessProbe:
             httpGet: {host: localhost, path: /healthz, port: 29602}
             initialDelaySeconds: 30
@@ -119,6 +119,8 @@ spec:
           image: "{{ .Images.snapshotter }}"
           args:
             - --csi-address=/csi/csi.sock
+            - --kube-api-qps=100
+            - --kube-api-burst=200
             - --leader-election
             - --timeout=1200s
             - --extra-create-metadata=true

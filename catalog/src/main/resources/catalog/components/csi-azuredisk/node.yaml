@@ -60,7 +60,8 @@ spec:
           lifecycle: {preStop: {exec: {command: [/azurediskplugin, --pre-stop-hook=true]}}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
-            - {name: kubelet, mountPath: /var/lib/kubelet, mountPropagation: Bidirectional}
+            - {name: pods, mountPath: /var/lib/kubelet/pods, mountPropagation: Bidirectional}
+            - {name: plugins, mountPath: /var/lib/kubelet/plugins, mountPropagation: Bidirectional}
             - {name: dev, mountPath: /dev}
             - {name: scsi, mountPath: /sys/bus/scsi/devices}
             - {name: sys-class, mountPath: /sys/class}
@@ -86,7 +87,8 @@ spec:
       volumes:
         - {name: socket, hostPath: {path: /var/lib/kubelet/plugins/disk.csi.azure.com, type: DirectoryOrCreate}}
         - {name: registration, hostPath: {path: /var/lib/kubelet/plugins_registry, type: Directory}}
-        - {name: kubelet, hostPath: {path: /var/lib/kubelet, type: Directory}}
+        - {name: pods, hostPath: {path: /var/lib/kubelet/pods, type: DirectoryOrCreate}}
+        - {name: plugins, hostPath: {path: /var/lib/kubelet/plugins, type: DirectoryOrCreate}}
         - {name: dev, hostPath: {path: /dev, type: Directory}}
         - {name: scsi, hostPath: {path: /sys/bus/scsi/devices, type: Directory}}
         - {name: sys-class, hostPath: {path: /sys/class, type: Directory}}

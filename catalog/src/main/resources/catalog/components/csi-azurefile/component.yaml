@@ -8,19 +8,19 @@ reads: [cloudConfig]
 namespace: kube-system
 ready: [Deployment/csi-azurefile-controllermanager, DaemonSet/csi-azurefile-nodemanager]
 images:
-  driver: mcr.microsoft.com/oss/v2/kubernetes-csi/azurefile-csi:v1.35.3
-  liveness: mcr.microsoft.com/oss/v2/kubernetes-csi/livenessprobe:v2.18.0
-  registrar: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-node-driver-registrar:v2.16.0
-  provisioner: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-provisioner:v6.1.1
-  resizer: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-resizer:v2.1.0
+  driver: mcr.microsoft.com/oss/v2/kubernetes-csi/azurefile-csi:v1.35.10
+  liveness: mcr.microsoft.com/oss/v2/kubernetes-csi/livenessprobe:v2.19.0
+  registrar: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-node-driver-registrar:v2.17.0
+  provisioner: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-provisioner:v6.3.0
+  resizer: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-resizer:v2.2.1
   snapshotter: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-snapshotter:v8.5.0
 manifests: [controller.yaml, node.yaml, driver.yaml]
 upstream:
   project: https://github.com/kubernetes-sigs/azurefile-csi-driver
-  version: v1.35.3
+  version: v1.35.10
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubernetes-sigs/azurefile-csi-driver/tree/v1.35.3/charts/v1.35.3/azurefile-csi-driver
+    - https://github.com/kubernetes-sigs/azurefile-csi-driver/tree/v1.35.10/charts/v1.35.10/azurefile-csi-driver
   helmValues: [windows.enabled=false, controller.cloudConfigSecretName=cloud-config, node.cloudConfigSecretName=cloud-config]
   differences:
     - in: [ServiceAccount/csi-azurefile-controller-sa]
@@ -49,7 +49,6 @@ upstream:
       reason: The registrar has no liveness probe.
     - in: [Deployment/csi-azurefile-controller]
       missing:
-        - flag --feature-gates=HonorPVReclaimPolicy=true
         - flag --feature-gates=VolumeAttributesClass=true
         - "flag --feature-gates=RecoverVolumeExpansionFailure=true,VolumeAttributesClass=true"
       reason: These feature gates are enabled by default in the sidecars' versions.
@@ -60,5 +59,9 @@ upstream:
       missing: [container azfilesrefresh, mount /var/log, mount /etc/azfilesauth]
       reason: SMB mounts with a managed identity are not supported; shares are mounted with the account key.
     - in: [Deployment/csi-azurefile-controller/azurefile, DaemonSet/csi-azurefile-node/azurefile]
-      missing: [flag --kubeconfig, flag --allow-inline-volume-key-access-with-identity, flag --enable-kata-cc-mount]
+      missing:
+        - flag --kubeconfig
+        - flag --allow-inline-volume-key-access-with-identity
+        - flag --enable-kata-cc-mount
+        - flag --use-aznfs-for-nfs-mounts
       reason: Upstream sets the binary's default value.

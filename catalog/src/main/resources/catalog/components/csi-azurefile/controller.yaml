@@ -116,6 +116,8 @@ spec:
           image: "{{ .Images.snapshotter }}"
           args:
             - --csi-address=/csi/csi.sock
+            - --kube-api-qps=100
+            - --kube-api-burst=200
             - --leader-election
             - --retry-interval-max=30m
           resources: {requests: {cpu: 10m, memory: 20Mi}}

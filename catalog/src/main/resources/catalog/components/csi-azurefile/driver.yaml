@@ -4,6 +4,7 @@ metadata: {name: file.csi.azure.com}
 spec:
   attachRequired: false
   podInfoOnMount: true
+  requiresRepublish: true
   fsGroupPolicy: ReadWriteOnceWithFSType
   volumeLifecycleModes: [Persistent, Ephemeral]
   tokenRequests: [{audience: api://AzureADTokenExchange}]

@@ -7,21 +7,20 @@ reads: [credentials]
 namespace: kube-system
 ready: [StatefulSet/csi-do-controller, DaemonSet/csi-do-node]
 images:
-  driver: docker.io/digitalocean/do-csi-plugin:v4.17.0
+  driver: docker.io/digitalocean/do-csi-plugin:v4.21.0
   alpine: docker.io/library/alpine:3.23
-  attacher: registry.k8s.io/sig-storage/csi-attacher:v4.11.0
-  registrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.16.0
-  provisioner: registry.k8s.io/sig-storage/csi-provisioner:v6.2.0
-  resizer: registry.k8s.io/sig-storage/csi-resizer:v2.1.0
-  snapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.5.0
+  attacher: registry.k8s.io/sig-storage/csi-attacher:v4.13.0
+  registrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.18.0
+  provisioner: registry.k8s.io/sig-storage/csi-provisioner:v6.3.0
+  resizer: registry.k8s.io/sig-storage/csi-resizer:v2.2.1
+  snapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.6.0
 manifests: [controller.yaml, node.yaml, driver.yaml]
 upstream:
   project: https://github.com/digitalocean/csi-digitalocean
-  version: v4.17.0
+  version: v4.21.0
   license: Apache-2.0
-  # KubeOne's rendering of the release manifest.
   comparedWith:
-    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/csi-digitalocean/driver.yaml
+    - https://github.com/digitalocean/csi-digitalocean/blob/v4.21.0/deploy/kubernetes/releases/csi-digitalocean-v4.21.0/driver.yaml
   differences:
     - in: [ServiceAccount/csi-do-node-sa]
       missing: [permission create+get+list+patch+update+watch events]

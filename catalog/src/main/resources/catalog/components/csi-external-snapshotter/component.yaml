@@ -6,14 +6,14 @@ wanted: addons.addons[].name
 namespace: kube-system
 ready: [Deployment/snapshot-controller]
 images:
-  controller: registry.k8s.io/sig-storage/snapshot-controller:v8.4.0
+  controller: registry.k8s.io/sig-storage/snapshot-controller:v8.7.0
 manifests: [definitions.yaml, controller.yaml]
 upstream:
   project: https://github.com/kubernetes-csi/external-snapshotter
-  version: v8.4.0
+  version: v8.7.0
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubernetes-csi/external-snapshotter/tree/v8.4.0/deploy/kubernetes/snapshot-controller
+    - https://github.com/kubernetes-csi/external-snapshotter/tree/v8.7.0/deploy/kubernetes/snapshot-controller
   differences:
     - in: [ServiceAccount/snapshot-controller]
       missing:
@@ -22,4 +22,4 @@ upstream:
         - permission patch volumegroupsnapshotcontents/status.groupsnapshot.storage.k8s.io
         - permission get+list+patch+update+watch volumegroupsnapshots.groupsnapshot.storage.k8s.io
         - permission patch+update volumegroupsnapshots/status.groupsnapshot.storage.k8s.io
-      reason: Volume group snapshots are disabled by default, and their CRDs are not installed.
+      reason: Volume group snapshots are disabled with a feature gate, and their CRDs are not installed.

@@ -61,4 +61,6 @@ spec:
           args:
             - --v=5
             - --leader-election=true
+            # Otherwise, the controller waits 30 s at startup for the CRDs of group snapshots.
+            - --feature-gates=CSIVolumeGroupSnapshot=false
           resources: {requests: {cpu: 10m, memory: 20Mi}}

@@ -7,7 +7,7 @@ reads: [credentials]
 namespace: kube-system
 ready: [Deployment/csi-gce-pd-controller, DaemonSet/csi-gce-pd-node]
 images:
-  driver: registry.k8s.io/cloud-provider-gcp/gcp-compute-persistent-disk-csi-driver:v1.26.0
+  driver: registry.k8s.io/cloud-provider-gcp/gcp-compute-persistent-disk-csi-driver:v1.27.1
   attacher: registry.k8s.io/sig-storage/csi-attacher:v4.8.1
   registrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.13.0
   provisioner: registry.k8s.io/sig-storage/csi-provisioner:v6.0.0
@@ -16,11 +16,11 @@ images:
 manifests: [controller.yaml, node.yaml, driver.yaml]
 upstream:
   project: https://github.com/kubernetes-sigs/gcp-compute-persistent-disk-csi-driver
-  version: v1.26.0
+  version: v1.27.1
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubernetes-sigs/gcp-compute-persistent-disk-csi-driver/tree/v1.26.0/deploy/kubernetes/base/controller
-    - https://github.com/kubernetes-sigs/gcp-compute-persistent-disk-csi-driver/tree/v1.26.0/deploy/kubernetes/base/node_linux
+    - https://github.com/kubernetes-sigs/gcp-compute-persistent-disk-csi-driver/tree/v1.27.1/deploy/kubernetes/base/controller
+    - https://github.com/kubernetes-sigs/gcp-compute-persistent-disk-csi-driver/tree/v1.27.1/deploy/kubernetes/base/node_linux
   differences:
     - in: [ServiceAccount/csi-gce-pd-controller-sa, ServiceAccount/csi-gce-pd-node-sa]
       missing:
@@ -51,3 +51,9 @@ upstream:
     - in: [DaemonSet/csi-gce-pd-node/csi-driver-registrar]
       missing: [env KUBE_NODE_NAME]
       reason: The registrar does not read this variable.
+    - in: [ServiceAccount/csi-gce-pd-controller-sa, ServiceAccount/csi-gce-pd-node-sa]
+      missing: [permission patch nodes/status]
+      reason: The driver sets a Node condition only with --enable-node-readiness-condition, which is off by default.
+    - in: [DaemonSet/csi-gce-pd-node/csi-driver-registrar]
+      missing: [flag --http-endpoint]
+      reason: The registrar has no readiness probe.

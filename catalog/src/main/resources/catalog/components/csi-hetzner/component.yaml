@@ -8,19 +8,19 @@ reads: [credentials]
 namespace: kube-system
 ready: [Deployment/hcloud-csi-controller, DaemonSet/hcloud-csi-node]
 images:
-  driver: docker.io/hetznercloud/hcloud-csi-driver:v2.21.2
-  attacher: registry.k8s.io/sig-storage/csi-attacher:v4.11.0
-  resizer: registry.k8s.io/sig-storage/csi-resizer:v2.1.0
-  provisioner: registry.k8s.io/sig-storage/csi-provisioner:v6.2.0
-  liveness: registry.k8s.io/sig-storage/livenessprobe:v2.18.0
-  registrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.16.0
+  driver: docker.io/hetznercloud/hcloud-csi-driver:v2.24.3
+  attacher: registry.k8s.io/sig-storage/csi-attacher:v4.13.1
+  resizer: registry.k8s.io/sig-storage/csi-resizer:v2.3.1
+  provisioner: registry.k8s.io/sig-storage/csi-provisioner:v6.4.1
+  liveness: registry.k8s.io/sig-storage/livenessprobe:v2.20.1
+  registrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.18.1
 manifests: [controller.yaml, node.yaml, driver.yaml]
 upstream:
   project: https://github.com/hetznercloud/csi-driver
-  version: v2.21.2
+  version: v2.24.3
   license: MIT
   comparedWith:
-    - https://github.com/hetznercloud/csi-driver/blob/v2.21.2/deploy/kubernetes/hcloud-csi.yml
+    - https://github.com/hetznercloud/csi-driver/blob/v2.24.3/deploy/kubernetes/hcloud-csi.yml
   differences:
     - in: [ServiceAccount/hcloud-csi-controller]
       missing: [permission get+list+watch csinodeinfos.csi.storage.k8s.io]

@@ -12,19 +12,20 @@ images:
     "1.34": registry.k8s.io/provider-os/cinder-csi-plugin:v1.34.1
     "1.35": registry.k8s.io/provider-os/cinder-csi-plugin:v1.35.0
     "1.36": registry.k8s.io/provider-os/cinder-csi-plugin:v1.36.0
+    "1.37": registry.k8s.io/provider-os/cinder-csi-plugin:v1.37.1
   attacher: registry.k8s.io/sig-storage/csi-attacher:v4.10.0
   liveness: registry.k8s.io/sig-storage/livenessprobe:v2.17.0
   registrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.15.0
   provisioner: registry.k8s.io/sig-storage/csi-provisioner:v5.3.0
   resizer: registry.k8s.io/sig-storage/csi-resizer:v1.14.0
-  snapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.3.0
+  snapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.4.0
 manifests: [controller.yaml, node.yaml, driver.yaml]
 upstream:
   project: https://github.com/kubernetes/cloud-provider-openstack
-  version: v1.36.0
+  version: v1.37.1
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubernetes/cloud-provider-openstack/tree/v1.36.0/charts/cinder-csi-plugin
+    - https://github.com/kubernetes/cloud-provider-openstack/tree/v1.37.1/charts/cinder-csi-plugin
   helmValues:
     - secret.enabled=true
     - secret.hostMount=false
@@ -47,3 +48,6 @@ upstream:
     - in: [DaemonSet/openstack-cinder-csi-nodeplugin/node-driver-registrar]
       missing: [env KUBE_NODE_NAME]
       reason: The registrar does not read this variable.
+    - in: [Deployment/openstack-cinder-csi-controllerplugin, DaemonSet/openstack-cinder-csi-nodeplugin]
+      missing: [flag --with-topology]
+      reason: Upstream sets the binary's default value.

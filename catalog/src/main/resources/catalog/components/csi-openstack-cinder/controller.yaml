@@ -78,6 +78,7 @@ spec:
             - {name: socket, mountPath: /csi}
             - {name: cloud-config, mountPath: /etc/config, readOnly: true}
           resources: {requests: {cpu: 10m, memory: 40Mi}}
+          securityContext: {readOnlyRootFilesystem: true, seccompProfile: {type: RuntimeDefault}}
         - name: csi-attacher
           image: "{{ .Images.attacher }}"
           args:
@@ -86,6 +87,7 @@ spec:
             - --leader-election=true
             - --default-fstype=ext4
           resources: {requests: {cpu: 10m, memory: 20Mi}}
+          securityContext: {readOnlyRootFilesystem: true, seccompProfile: {type: RuntimeDefault}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
         - name: csi-provisioner
@@ -98,6 +100,7 @@ spec:
             - --feature-gates=Topology=true
             - --extra-create-metadata
           resources: {requests: {cpu: 10m, memory: 20Mi}}
+          securityContext: {readOnlyRootFilesystem: true, seccompProfile: {type: RuntimeDefault}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
         - name: csi-snapshotter
@@ -107,6 +110,7 @@ spec:
             - --timeout=3m
             - --leader-election=true
           resources: {requests: {cpu: 10m, memory: 20Mi}}
+          securityContext: {readOnlyRootFilesystem: true, seccompProfile: {type: RuntimeDefault}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
         - name: csi-resizer
@@ -117,6 +121,7 @@ spec:
             - --handle-volume-inuse-error=false
             - --leader-election=true
           resources: {requests: {cpu: 10m, memory: 20Mi}}
+          securityContext: {readOnlyRootFilesystem: true, seccompProfile: {type: RuntimeDefault}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
         - name: liveness-probe
@@ -124,6 +129,7 @@ spec:
           args:
             - --csi-address=/csi/csi.sock
           resources: {requests: {cpu: 10m, memory: 20Mi}}
+          securityContext: {readOnlyRootFilesystem: true, seccompProfile: {type: RuntimeDefault}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
       volumes:

@@ -60,6 +60,7 @@ spec:
             - --csi-address=/csi/csi.sock
             - --kubelet-registration-path=/var/lib/kubelet/plugins/cinder.csi.openstack.org/csi.sock
           resources: {requests: {cpu: 10m, memory: 20Mi}}
+          securityContext: {readOnlyRootFilesystem: true, seccompProfile: {type: RuntimeDefault}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
             - {name: registration, mountPath: /registration}
@@ -68,6 +69,7 @@ spec:
           args:
             - --csi-address=/csi/csi.sock
           resources: {requests: {cpu: 10m, memory: 20Mi}}
+          securityContext: {readOnlyRootFilesystem: true, seccompProfile: {type: RuntimeDefault}}
           volumeMounts:
             - {name: socket, mountPath: /csi}
       volumes:

@@ -8,21 +8,21 @@ reads: [csiConfig]
 namespace: kube-system
 ready: [Deployment/vsphere-csi-controller, DaemonSet/vsphere-csi-node]
 images:
-  driver: registry.k8s.io/csi-vsphere/driver:v3.7.1
-  syncer: registry.k8s.io/csi-vsphere/syncer:v3.7.1
-  attacher: registry.k8s.io/sig-storage/csi-attacher:v4.9.0
-  liveness: registry.k8s.io/sig-storage/livenessprobe:v2.15.0
-  registrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.13.0
+  driver: registry.k8s.io/csi-vsphere/driver:v3.8.0
+  syncer: registry.k8s.io/csi-vsphere/syncer:v3.8.0
+  attacher: registry.k8s.io/sig-storage/csi-attacher:v4.10.0
+  liveness: registry.k8s.io/sig-storage/livenessprobe:v2.17.0
+  registrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.14.0
   provisioner: registry.k8s.io/sig-storage/csi-provisioner:v4.0.1
-  resizer: registry.k8s.io/sig-storage/csi-resizer:v1.12.0
-  snapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.2.0
+  resizer: registry.k8s.io/sig-storage/csi-resizer:v2.0.0
+  snapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.4.0
 manifests: [controller.yaml, node.yaml, driver.yaml]
 upstream:
   project: https://github.com/kubernetes-sigs/vsphere-csi-driver
-  version: v3.7.1
+  version: v3.8.0
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubernetes-sigs/vsphere-csi-driver/blob/v3.7.1/manifests/vanilla/vsphere-csi-driver.yaml
+    - https://github.com/kubernetes-sigs/vsphere-csi-driver/blob/v3.8.0/manifests/vanilla/vsphere-csi-driver.yaml
   differences:
     - in: [ServiceAccount/vsphere-csi-controller]
       missing: [permission create+delete+get+list+update+watch leases.coordination.k8s.io]

@@ -155,6 +155,7 @@ spec:
           args:
             - --csi-address=/csi/csi.sock
             - --handle-volume-inuse-error=false
+            - --feature-gates=RecoverVolumeExpansionFailure=false
             - --timeout=300s
             - --kube-api-qps=100
             - --kube-api-burst=100

@@ -25,6 +25,7 @@ class UpstreamValuesTest {
             machine-controller | machine-controller-webhook | '' | '' | secrets configmaps | get
             csi-hetzner | hcloud-csi-controller | '' | '' | persistentvolumeclaims | patch
             csi-nutanix | nutanix-csi-controller | '' | snapshot.storage.k8s.io | volumesnapshots/status | update
+            csi-nutanix | nutanix-csi-controller | kube-system | '' | configmaps secrets | create update
             csi-nutanix | nutanix-csi-controller | '' | coordination.k8s.io | leases | get create update patch delete
             """)
     void serviceAccountsHaveThePermissionsThatTheirBinariesUse(
@@ -43,6 +44,9 @@ class UpstreamValuesTest {
             csi-aws-ebs | csi-attacher | --kube-api-qps | 20
             csi-aws-ebs | csi-resizer | --extra-modify-metadata | true
             csi-aws-ebs | liveness-probe | --probe-timeout | 60s
+            csi-aws-ebs | csi-snapshotter | --feature-gates | CSIVolumeGroupSnapshot=false
+            csi-external-snapshotter | snapshot-controller | --feature-gates | CSIVolumeGroupSnapshot=false
+            csi-vsphere | csi-resizer | --feature-gates | RecoverVolumeExpansionFailure=false
             csi-azuredisk | csi-provisioner | --kube-api-qps | 50
             csi-azurefile | csi-provisioner | --kube-api-qps | 50
             csi-gcp-compute-persistent | gce-pd-driver | --supports-dynamic-iops-provisioning | hyperdisk-balanced,hyperdisk-extreme

@@ -11,11 +11,11 @@ images:
 manifests: [backups-restic.yaml]
 upstream:
   project: https://github.com/kubermatic/kubeone
-  version: a3c4f6b0
+  version: d3bf1a0d
   license: Apache-2.0
   # Template expressions in the file are replaced by VALUE.
   comparedWith:
-    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/backups-restic/backups-restic.yaml
+    - https://github.com/kubermatic/kubeone/blob/d3bf1a0d/addons/backups-restic/backups-restic.yaml
   differences:
     - in: [CronJob/etcd-s3-backup/snapshotter]
       missing: [env ETCDCTL_API]

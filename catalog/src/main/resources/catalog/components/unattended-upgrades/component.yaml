@@ -10,12 +10,12 @@ images:
 manifests: [unattended-upgrades.yaml]
 upstream:
   project: https://github.com/kubermatic/kubeone
-  version: a3c4f6b0
+  version: d3bf1a0d
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/unattended-upgrades/apt.yaml
-    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/unattended-upgrades/yum.yaml
-    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/unattended-upgrades/fluo.yaml
+    - https://github.com/kubermatic/kubeone/blob/d3bf1a0d/addons/unattended-upgrades/apt.yaml
+    - https://github.com/kubermatic/kubeone/blob/d3bf1a0d/addons/unattended-upgrades/yum.yaml
+    - https://github.com/kubermatic/kubeone/blob/d3bf1a0d/addons/unattended-upgrades/fluo.yaml
   differences:
     - in: [DaemonSet/unattended-upgrades-install, DaemonSet/yum-cron-install]
       missing: [container unattended-upgrades-install, workload]

@@ -117,14 +117,14 @@ extra_images() {
   based_image "$registry/lab/cni:1" 'COPY kubectl /usr/local/bin/' "$mirror/release/$newest/bin/linux/amd64/kubectl"
 }
 
-aws_controller_image() {
-  echo "registry.k8s.io/provider-aws/cloud-controller-manager:$aws_controller_version"
-}
+aws_controller_images() { printf 'registry.k8s.io/provider-aws/cloud-controller-manager:%s\n' "${aws_controller_versions[@]}"; }
 
 aws_controller() {
-  local base=k8s.io/cloud-provider-aws program=aws-cloud-controller-manager
+  local base=k8s.io/cloud-provider-aws program=aws-cloud-controller-manager image
   CGO_ENABLED=0 go_build "aws-$aws_controller_source" "" "$base@$aws_controller_source" "$program=$base/cmd/$program"
-  static_image "$(aws_controller_image)" "ENTRYPOINT [\"/usr/local/bin/$program\"]" "$mirror/build/aws-$aws_controller_source/$program"
+  for image in $(aws_controller_images); do
+    static_image "$image" "ENTRYPOINT [\"/usr/local/bin/$program\"]" "$mirror/build/aws-$aws_controller_source/$program"
+  done
 }
 
 hetzner_controller_image() { echo "docker.io/hetznercloud/hcloud-cloud-controller-manager:$hetzner_controller_version"; }

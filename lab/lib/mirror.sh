@@ -47,10 +47,10 @@ mirror=$cache
   flannel_version=v0.28.10
   # The tag in Flannel's manifest. The binary is the last version of the plugin that is in a public module.
   flannel_plugin_version=v1.9.1-flannel3
-  # The catalog's tag for Kubernetes 1.35 and later. The binary is the oldest patch version that is in a public module.
-  aws_controller_version=v1.35.0 aws_controller_source=v1.35.3
+  # The catalog's tags for Kubernetes 1.35 and 1.36. The binary is the oldest patch version that is in a public module.
+  aws_controller_versions=(v1.35.2 v1.36.1) aws_controller_source=v1.35.3
   # The catalog's tag. The binary is the lab's implementation.
-  hetzner_controller_version=v1.34.0
+  hetzner_controller_version=v1.39.2
   # The catalog's tags. The binaries are the newest versions that are in public modules.
   machine_controller_version=v1.66.2 machine_controller_source=v1.63.0
   system_manager_version=v1.11.3 system_manager_source=v1.11.0
@@ -106,7 +106,8 @@ other_systems() {
 }
 
 aws() {
-  go_for "$(aws_controller_image)"
+  local image
+  for image in $(aws_controller_images); do go_for "$image"; done
   part "AWS cloud controller manager $aws_controller_source" aws_controller
   part "moto $moto_version" moto
 }

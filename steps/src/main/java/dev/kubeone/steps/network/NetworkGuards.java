@@ -59,6 +59,13 @@ public final class NetworkGuards {
                     .map(ClusterSubnet::text)
                     .sorted()
                     .toList();
+            if (!is.isEmpty() && is.split(",").length != wanted.size()) {
+                return Problem.of(
+                        "the cluster's " + field + " is " + is + ", but the manifest has ipFamily "
+                                + view.manifest().clusterNetwork().ipFamily()
+                                + "; a running cluster cannot gain or lose an IP family",
+                        "revert clusterNetwork.ipFamily; to use other families, install a new cluster and move the workloads");
+            }
             return is.isEmpty() || Stream.of(is.split(",")).sorted().toList().equals(wanted)
                     ? Optional.empty()
                     : Problem.of(

@@ -49,7 +49,7 @@ public final class HostFiles {
     }
 
     public static String sysctl() {
-        return sysctl(WANTED_SYSCTL);
+        return sysctl(new StringBuilder(HEADER), WANTED_SYSCTL);
     }
 
     /**
@@ -76,14 +76,19 @@ public final class HostFiles {
     /** Also enables IPv6 forwarding if the cluster uses IPv6. */
     public static String sysctl(KubeOneCluster manifest, HostView host) {
         var settings = new TreeMap<>(settings(host));
+        var first = new StringBuilder(HEADER);
         if (manifest.clusterNetwork().hasIpv6()) {
             settings.put("net.ipv6.conf.all.forwarding", "1");
+            // Forwarding removes the advertised routes of every interface that does not have this setting yet.
+            OsCheck.OS
+                    .of(host)
+                    .advertised()
+                    .forEach(name -> first.append("net/ipv6/conf/" + name + "/accept_ra = 2\n"));
         }
-        return sysctl(settings);
+        return sysctl(first, settings);
     }
 
-    private static String sysctl(Map<String, String> settings) {
-        var text = new StringBuilder(HEADER);
+    private static String sysctl(StringBuilder text, Map<String, String> settings) {
         new TreeMap<>(settings)
                 .forEach((name, value) ->
                         text.append(name).append(" = ").append(value).append('\n'));

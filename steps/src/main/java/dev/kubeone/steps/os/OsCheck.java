@@ -29,7 +29,10 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
 
     private static final long MAX_SKEW_MS = 30_000;
 
-    /** @param otherJobs jobs that another run is executing on the host */
+    /**
+     * @param advertised interfaces whose default IPv6 route the kernel has from router advertisements
+     * @param otherJobs jobs that another run is executing on the host
+     */
     public record Facts(
             List<Swap> swap,
             List<MissingModule> missingModules,
@@ -39,6 +42,7 @@ public final class OsCheck extends HostCheck<OsCheck.Facts> {
             boolean networkManager,
             boolean needrestart,
             boolean selinuxEnforcing,
+            List<String> advertised,
             Optional<SystemProxy> proxy,
             List<Service> services,
             List<Job> otherJobs) {}

@@ -55,6 +55,14 @@ while IFS=: read -r path line; do
   if [[ ${path##*/} != *kubeone* && " $SYSCTLS " == *" $name "* ]]; then fact sysctls "$path" "$name=${line##*[ =]}"; fi
 done < <(grep -HE '^[a-z0-9._-]+ *= *[^ ]+$' /etc/sysctl.conf /etc/sysctl.d/*.conf /run/sysctl.d/*.conf /usr/lib/sysctl.d/*.conf 2>/dev/null || true)
 
+# With accept_ra=0, a network manager handles the advertisements. Our own setting stays while a router is down.
+for path in /proc/sys/net/ipv6/conf/*/accept_ra; do
+  name=${path%/*} && name=${name##*/}
+  if [[ ! -r $path || $name =~ ^(all|default|lo|(cali|veth|lxc).*)$ || $(<"$path") == 0 ]]; then continue; fi
+  if grep -qsF "net/ipv6/conf/$name/accept_ra" /etc/sysctl.d/zzz-kubeone.conf || [[ -n $(ip -6 route show default proto ra dev "$name" 2>/dev/null) ]]; then
+    fact advertised "$name"
+  fi
+done
 if has getenforce && [[ $(getenforce) == Enforcing ]]; then fact selinuxEnforcing; fi
 if grep -rqsiE '^ *DefaultEnvironment=.*_proxy=' /etc/systemd/system.conf{,.d}; then
   variables=$(systemctl show-environment)

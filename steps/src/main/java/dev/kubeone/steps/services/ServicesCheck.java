@@ -68,7 +68,8 @@ public final class ServicesCheck extends HostCheck<ServicesCheck.Facts> {
                 .filter(subnet -> !view.manifest().clusterNetwork().kubeProxy().skipInstallation())
                 .map(
                         subnet -> new Problem(
-                                "the host has no default route, so its pods could not reach Services, including the API",
+                                "the host has no default route for " + (subnet.contains(":") ? "IPv6" : "IPv4")
+                                        + ", so its pods could not reach the Services in " + subnet,
                                 "add a default route on the interface that has the host's address; the gateway does not have to exist"));
     }
 

@@ -83,4 +83,14 @@ class GrownSubnetTest {
                         .build())
                 .build();
     }
+
+    @Test
+    void anotherFamilyIsRefusedUnderItsOwnField() {
+        cluster.change(
+                ObservedCluster.CONTROL_PLANES.get(0),
+                state -> state.toBuilder().podSubnet("10.244.0.0/16,fd01::/48").build());
+
+        assertThat(ObservedCluster.blockers(cluster.plan(RunKind.APPLY)))
+                .anyMatch(text -> text.startsWith("SameSubnets") && text.contains("cannot gain or lose an IP family"));
+    }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.steps.Example;
+import dev.kubeone.steps.apiserver.Featured;
 import dev.kubeone.steps.check.ScratchHost;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,5 +91,28 @@ class OsCheckTest {
                         .inputs()
                         .get("NEEDRESTART_CONF"))
                 .endsWith("$nrconf{override_rc}{qr(^(kubeone-|api-endpoint-))} = 0;\n");
+    }
+
+    @Test
+    void anAdvertisedDefaultRouteOutlastsIpv6Forwarding() {
+        host.command("ip", "[ $8 = eth1 ] || echo default via fe80::1")
+                .file("/proc/sys/net/ipv6/conf/eth0.7/accept_ra", "1")
+                .file("/proc/sys/net/ipv6/conf/eth1/accept_ra", "1")
+                .file("/proc/sys/net/ipv6/conf/eth2/accept_ra", "0")
+                .file("/proc/sys/net/ipv6/conf/veth1/accept_ra", "1");
+        assertThat(host.observe(OS).advertised()).containsExactly("eth0.7");
+
+        var manifest = Featured.manifest();
+        var view = Example.wanted(
+                manifest,
+                Example.facts(
+                        manifest,
+                        facts -> facts.toBuilder()
+                                .checks(List.of(CheckFact.of("os.advertised", "eth0.7")))
+                                .build()));
+
+        assertThat(HostFiles.sysctl(manifest, view.hosts().get(0)))
+                .containsSubsequence("\nnet/ipv6/conf/eth0.7/accept_ra = 2\n", "net.ipv6.conf.all.forwarding = 1");
+        assertThat(HostFiles.sysctl(Example.manifest(), view.hosts().get(0))).doesNotContain("accept_ra");
     }
 }

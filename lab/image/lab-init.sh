@@ -28,10 +28,11 @@ done
 # itself). Nothing listens on the address below unless LAB_DNS names a server.
 printf 'nameserver %s\noptions timeout:1 attempts:1\n' "${LAB_DNS:-192.0.2.53}" >/etc/resolv.conf
 
-# Docker disables IPv6 in the lab's network. Hosts get no IPv6 gateway, so nothing can leave it.
+# Docker disables IPv6 in the lab's network. The gateway does not exist, so nothing can leave it.
 if [ -n "${LAB_IPV6:-}" ]; then
   sysctl -q net.ipv6.conf.all.disable_ipv6=0
   ip address replace "$LAB_IPV6/64" dev eth0 nodad
+  ip -6 route replace default via "${LAB_IPV6%:*}:1"
 fi
 
 # There is no /lib/modules for the running kernel. List what is built in, so that

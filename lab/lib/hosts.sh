@@ -80,7 +80,7 @@ create_host() { # NAME ADDRESS ROLE SYSTEM
     its_image=$cloud_image
   fi
   if [[ -n ${LAB_DNS:-} ]]; then flags+=(-e "LAB_DNS=$LAB_DNS"); fi
-  if [[ ${LAB_IPV6:-} == 1 ]]; then flags+=(-e "LAB_IPV6=fd00:1ab::${2##*.}"); fi
+  if [[ ${LAB_IPV6:-} == 1 ]]; then flags+=(-e "LAB_IPV6=$(ipv6_of "$2")"); fi
   for capability in "${capabilities[@]}"; do flags+=(--cap-add "$capability"); done
   docker run -d --name "$1" --hostname "$1" --label lab=host --label "lab.prefix=$prefix" --label "lab.role=$3" \
     --network "$network" --ip "$2" "${flags[@]}" \

@@ -2,7 +2,7 @@
 # Purpose: generate a manifest for the running lab hosts.
 # Usage:   manifest.sh [CLUSTER_NAME]
 # Inputs:  see settings.sh; LAB_PREFIX: selects the hosts (default: hosts without a prefix);
-#          LAB_KUBERNETES: version (default 1.34.3)
+#          LAB_KUBERNETES: version (default 1.34.3); LAB_IPV6=1: dual stack, for hosts that were started with it
 # Effect:  prints a KubeOneCluster with pinned host keys, so no key needs to be accepted.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
@@ -21,12 +21,15 @@ host_entries() { # ROLE
     host_key=$(docker exec "$name" cat /etc/ssh/ssh_host_ed25519_key.pub </dev/null | cut -d' ' -f1,2)
     printf '    - publicAddress: %s\n' "$address"
     printf '      hostname: %s\n' "$name"
+    if [[ ${LAB_IPV6:-} == 1 ]]; then printf '      ipv6Addresses: ["%s"]\n' "$(ipv6_of "$address")"; fi
     printf '      sshUsername: op\n'
     printf '      sshPrivateKeyFile: %s\n' "$key"
     printf '      sshHostPublicKey: %s\n' "$host_key"
   done < <(hosts_of "$1")
 }
 
+family=""
+if [[ ${LAB_IPV6:-} == 1 ]]; then family=$'\n  ipFamily: IPv4+IPv6'; fi
 endpoint=$(hosts_of load-balancer | awk 'NR == 1 {print $2}')
 control_planes=$(host_entries control-plane)
 workers=$(host_entries worker)
@@ -44,7 +47,7 @@ cloudProvider:
 apiEndpoint:
   host: $endpoint
   port: 6443
-clusterNetwork:
+clusterNetwork:$family
   cni:
     flannel: {}
 controlPlane:

@@ -41,6 +41,8 @@ die() {
   exit 1
 }
 
+ipv6_of() { say "fd00:1ab::${1##*.}"; } # IPV4_ADDRESS
+
 on_linux() { [[ $(uname -s) == Linux ]]; }
 
 # alive NAME: succeeds if the lab's background process NAME is running.

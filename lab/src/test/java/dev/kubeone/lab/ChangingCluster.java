@@ -89,6 +89,10 @@ public final class ChangingCluster {
         });
     }
 
+    boolean isDualStack() {
+        return fields.at("/clusterNetwork/ipFamily").asText().equals("IPv4+IPv6");
+    }
+
     public String name() {
         return fields.path("name").asText();
     }
@@ -166,9 +170,10 @@ public final class ChangingCluster {
                                     + " cut -d' ' -f1,2 /etc/ssh/ssh_host_ed25519_key.pub")
                     .lines()
                     .toList();
+            var ipv6 = hosts.hasIpv6() ? ", ipv6Addresses: ['" + LabHosts.ipv6Of(facts.get(0)) + "']" : "";
             return Yaml.read(
-                    "{publicAddress: %s, hostname: %s, sshUsername: op, sshPrivateKeyFile: %s, sshHostPublicKey: %s}"
-                            .formatted(facts.get(0), host, keyFile, facts.get(1)));
+                    "{publicAddress: %s, hostname: %s, sshUsername: op, sshPrivateKeyFile: %s, sshHostPublicKey: %s%s}"
+                            .formatted(facts.get(0), host, keyFile, facts.get(1), ipv6));
         });
     }
 

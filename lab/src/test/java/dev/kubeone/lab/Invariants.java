@@ -20,6 +20,7 @@ public final class Invariants implements AutoCloseable {
     public void begin() {
         cluster.writeData();
         new PeerPods(cluster).deploy();
+        new PolicyWatch(lab.hosts(), cluster).deploy();
         reconnect();
     }
 
@@ -57,6 +58,7 @@ public final class Invariants implements AutoCloseable {
             cluster.assertMembers();
             cluster.assertVoters();
             new PeerPods(cluster).assertReachableFromANewPod();
+            new PolicyWatch(lab.hosts(), cluster).assertNothingPassed();
             drift.await(Duration.ofMinutes(10)).mustSucceed();
         }
     }

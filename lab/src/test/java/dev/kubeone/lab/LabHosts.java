@@ -54,7 +54,8 @@ public final class LabHosts implements AutoCloseable {
                         IntStream.rangeClosed(1, controlPlanes).mapToObj(this::controlPlane),
                         IntStream.rangeClosed(1, workers).mapToObj(this::worker))
                 .toList();
-        settings = Map.of("LAB_PREFIX", prefix, "LAB_FIRST", Integer.toString(first), "LAB_SYSTEMS", systems);
+        settings = new HashMap<>(
+                Map.of("LAB_PREFIX", prefix, "LAB_FIRST", Integer.toString(first), "LAB_SYSTEMS", systems));
         claimPrefix();
     }
 
@@ -71,6 +72,20 @@ public final class LabHosts implements AutoCloseable {
     /** Returns the hosts of a chain without starting them. All chains have the same names, so each replaces the previous one. */
     public static LabHosts ofChain(String systems, int controlPlanes, int workers) {
         return new LabHosts(PREFIX + "ha-", FIRST + 10, systems, controlPlanes, workers);
+    }
+
+    /** Gives these hosts, and those that are added later, the addresses of {@link #ipv6Of}. */
+    public LabHosts withIpv6() {
+        settings.put("LAB_IPV6", "1");
+        return this;
+    }
+
+    boolean hasIpv6() {
+        return settings.containsKey("LAB_IPV6");
+    }
+
+    static String ipv6Of(String ipv4) {
+        return "fd00:1ab::" + ipv4.substring(ipv4.lastIndexOf('.') + 1);
     }
 
     /** Replaces any hosts that an earlier run has left. */

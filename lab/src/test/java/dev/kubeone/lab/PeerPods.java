@@ -21,7 +21,12 @@ record PeerPods(ChangingCluster cluster) {
                     spec:
                       terminationGracePeriodSeconds: 1
                       tolerations: [{key: node-role.kubernetes.io/control-plane}, {key: only, operator: Exists}]
-                      containers: [{name: peer, image: "%s", command: [sleep, "86400"]}]
+                      containers: [{name: peer, image: "%s", command: [httpd, -f, -h, /etc]}]
+                ---
+                apiVersion: v1
+                kind: Service
+                metadata: {name: peer}
+                spec: {selector: {app: peer}, ports: [{port: 80}], ipFamilyPolicy: PreferDualStack}
                 END
                 """.formatted(IMAGE));
         awaitReady();
@@ -40,11 +45,28 @@ record PeerPods(ChangingCluster cluster) {
         // The pod of a removed node remains until the garbage collector deletes it.
         var peers = Stream.concat(cluster.controlPlanes.stream(), cluster.workers.stream())
                 .map(node -> cluster.kubectl("get pods -l app=peer --field-selector spec.nodeName=" + node
-                        + " -o 'jsonpath={.items[*].status.podIP}'"))
+                        + " -o 'jsonpath={.items[*].status.podIPs[*].ip}'"))
                 .toList();
-        assertThat(peers).as("one address on each node").allMatch(address -> address.matches("[0-9.]+"));
+        var families = cluster.isDualStack() ? "[0-9.]+ fd01:[0-9a-f:]+" : "[0-9.]+";
+        assertThat(peers).as("one address of each family on each node").allMatch(address -> address.matches(families));
         cluster.kubectl(
                 "exec new -- sh -ec 'for peer in " + String.join(" ", peers) + "; do ping -c 1 -W 10 $peer; done'");
+        if (cluster.isDualStack()) {
+            assertBothFamiliesOfTheService();
+        }
         cluster.kubectl("delete pod new --force");
+    }
+
+    private void assertBothFamiliesOfTheService() {
+        var addresses = cluster.kubectl("get service peer -o 'jsonpath={.spec.clusterIPs[*]}'");
+        assertThat(addresses).matches("[0-9.]+ fd02:[0-9a-f:]+");
+        assertThat(cluster.kubectl("exec new -- nslookup peer.default.svc.cluster.local"))
+                .contains(addresses.split(" "));
+        for (var node : cluster.all()) {
+            var pod = cluster.kubectl("get pods -l app=peer -o name --field-selector spec.nodeName=" + node)
+                    .strip();
+            cluster.kubectl("exec " + pod + " -- sh -ec 'for address in " + addresses
+                    + "; do for try in 1 2 3 4 5 6 7 8; do nc -w 10 $address 80 -e true; done; done'");
+        }
     }
 }

@@ -1,7 +1,5 @@
 package dev.kubeone.lab;
 
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -83,8 +81,8 @@ record PolicyWatch(LabHosts hosts, ChangingCluster cluster) {
         }
         kubectl("rollout status daemonset/open daemonset/closed --timeout=120s");
         for (var host : cluster.all()) {
-            var pod = "exec $(" + ChangingCluster.KUBECTL + "-n policies get pod -o name --field-selector spec.nodeName="
-                    + host + " -l app=";
+            var pod = "exec $(" + ChangingCluster.KUBECTL
+                    + "-n policies get pod -o name --field-selector spec.nodeName=" + host + " -l app=";
             kubectl(pod + "open) -- sh -ec 'nc -w 5 $HOST 22 -e true; nc -w 5 " + address("open") + " 80 -e true'");
             assertThat(kubectl(pod + "closed) -- nslookup -type=a open.policies.svc.cluster.local"))
                     .as("DNS on " + host)
@@ -96,7 +94,9 @@ record PolicyWatch(LabHosts hosts, ChangingCluster cluster) {
     }
 
     private boolean isEnforced() {
-        return hosts.tryOnHost(cluster.controlPlanes.get(0), "test -e /etc/cni/net.d/10-canal.conflist").code() == 0;
+        return hosts.tryOnHost(cluster.controlPlanes.get(0), "test -e /etc/cni/net.d/10-canal.conflist")
+                        .code()
+                == 0;
     }
 
     private String address(String service) {

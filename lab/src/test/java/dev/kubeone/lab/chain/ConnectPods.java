@@ -5,12 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 
-/** Pods on two nodes talk by name and through a Service, until a NetworkPolicy forbids it where Canal enforces one. */
+/** Pods on two nodes talk by name and through a Service, also after the server's node has rebooted without a drain. */
 final class ConnectPods extends Scenario {
-    private static final String DENY = """
-            {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny},
-             spec: {podSelector: {matchLabels: {run: web}}, policyTypes: [Ingress]}}
-            """;
 
     @Override
     void run() {
@@ -25,14 +21,11 @@ final class ConnectPods extends Scenario {
                 .hasSize(2)
                 .doesNotHaveDuplicates();
 
-        if (InstallReadmeManifest.mirrorHasCanal(hosts)) {
-            create(DENY);
-            Awaitility.await("the policy").atMost(Duration.ofSeconds(30)).until(() -> !responds());
-            kubectl("delete networkpolicy deny");
-            Awaitility.await("a response without the policy")
-                    .atMost(Duration.ofSeconds(30))
-                    .until(this::responds);
-        }
+        availability.expectFailureOf(hosts.worker(1));
+        hosts.lab("reboot", hosts.worker(1));
+        Awaitility.await("a response after the reboot")
+                .atMost(Duration.ofMinutes(2))
+                .until(this::responds);
         kubectl("delete pod/ask pod/web service/web --now");
     }
 

@@ -103,13 +103,15 @@ kubernetes_images() { # <version>
 }
 
 extra_images() {
-  local newest=${versions[-1]} registry
+  local newest=${versions[-1]} registry tag
   registry=registry.k8s.io
   static_image "$registry/metrics-server/metrics-server:$metrics_server_version" 'ENTRYPOINT ["/usr/local/bin/metrics-server"]' \
     "$mirror/build/metrics-server/metrics-server"
-  based_image "$registry/dns/k8s-dns-node-cache:$node_cache_version" \
-    $'COPY coredns node-cache.sh /usr/local/bin/\nENTRYPOINT ["sh", "/usr/local/bin/node-cache.sh"]' \
-    "$mirror/build/node-cache/coredns" "$lab/mirror/node-cache.sh"
+  for tag in "${node_cache_versions[@]}"; do
+    based_image "$registry/dns/k8s-dns-node-cache:$tag" \
+      $'COPY coredns node-cache.sh /usr/local/bin/\nENTRYPOINT ["sh", "/usr/local/bin/node-cache.sh"]' \
+      "$mirror/build/node-cache/coredns" "$lab/mirror/node-cache.sh"
+  done
   based_image "ghcr.io/flannel-io/flannel:$flannel_version" $'COPY flanneld install-conf /opt/bin/\nENTRYPOINT ["/opt/bin/flanneld"]' \
     "$mirror"/build/flannel/{flanneld,install-conf}
   based_image "ghcr.io/flannel-io/flannel-cni-plugin:$flannel_plugin_version" 'COPY flannel /flannel' "$mirror/build/flannel-plugin/flannel"

@@ -43,7 +43,8 @@ mirror=$cache
   runc_version=v1.3.6
   coredns_source=v1.14.3
   metrics_server_version=v0.9.0
-  node_cache_version=1.26.8
+  # The tag that released builds deploy, and the catalog's.
+  node_cache_versions=(1.26.8 1.27.1)
   flannel_version=v0.28.10
   # The tag in Flannel's manifest. The binary is the last version of the plugin that is in a public module.
   flannel_plugin_version=v1.9.1-flannel3
@@ -157,7 +158,7 @@ check() {
     done < <(required_images "$version")
   done
   for reference in registry.k8s.io/lab/cni:1 docker.io/library/busybox:1.35 "registry.k8s.io/metrics-server/metrics-server:$metrics_server_version" \
-    "registry.k8s.io/dns/k8s-dns-node-cache:$node_cache_version" "ghcr.io/flannel-io/flannel:$flannel_version" "ghcr.io/flannel-io/flannel-cni-plugin:$flannel_plugin_version"; do
+    "${node_cache_versions[@]/#/registry.k8s.io/dns/k8s-dns-node-cache:}" "ghcr.io/flannel-io/flannel:$flannel_version" "ghcr.io/flannel-io/flannel-cni-plugin:$flannel_plugin_version"; do
     if [[ ! -s $(archive_of "$reference") ]]; then missing+=("$reference"); fi
   done
   for version in "${containerd_versions[@]}"; do

@@ -7,15 +7,15 @@ after: [cilium, coredns]
 namespace: kube-system
 ready: [DaemonSet/cilium-node-local-dns]
 images:
-  cache: registry.k8s.io/dns/k8s-dns-node-cache:1.26.8
+  cache: registry.k8s.io/dns/k8s-dns-node-cache:1.27.1
 manifests: [nodelocaldns.yaml]
 upstream:
-  project: https://github.com/kubernetes/dns
-  version: 1.26.8
+  project: https://github.com/kubernetes-sigs/node-local-dns
+  version: 1.27.1
   license: Apache-2.0
   # KubeOne's manifest for this setup. Template expressions in the file are replaced by VALUE.
   comparedWith:
-    - https://github.com/kubermatic/kubeone/blob/a3c4f6b0/addons/nodelocaldns-cilium/nodelocaldns.yaml
+    - https://github.com/kubermatic/kubeone/blob/v1.15.2/addons/nodelocaldns-cilium/nodelocaldns.yaml
   cluster:
     clusterNetwork:
       cni: {cilium: {kubeProxyReplacement: strict, enableLocalRedirectPolicy: true}}

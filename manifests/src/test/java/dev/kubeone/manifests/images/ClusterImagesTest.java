@@ -45,7 +45,7 @@ class ClusterImagesTest {
         assertThat(images(own, Part.optional))
                 .containsExactly(
                         "registry.example.com:5000/k8s/metrics-server/metrics-server:v0.9.0",
-                        "registry.example.com:5000/k8s/dns/k8s-dns-node-cache:1.26.8");
+                        "registry.example.com:5000/k8s/dns/k8s-dns-node-cache:1.27.1");
     }
 
     @Test

@@ -53,8 +53,8 @@ mirror=$cache
   # The catalog's tag. The binary is the lab's implementation.
   hetzner_controller_version=v1.39.2
   # The catalog's tags. The binaries are the newest versions that are in public modules.
-  machine_controller_version=v1.66.2 machine_controller_source=v1.63.0
-  system_manager_version=v1.11.3 system_manager_source=v1.11.0
+  machine_controller_version=v1.67.0 machine_controller_source=v1.63.0
+  system_manager_version=v1.12.0 system_manager_source=v1.11.0
   cluster_api_version=v1.13.6
   kubeone_containerd_version=v1.7.32 cri_tools_version=v1.34.0
   moto_version=5.2.7

@@ -4,9 +4,12 @@
 # release line of containerd.
 programs: {containerd: "2.3", cniPlugins: v1.9.1}
 
+# New clusters get this release by default: the newest that every bundled component supports. Cilium 1.20 is not tested with 1.37.
+defaultMinor: "1.36"
+
 # The newest release that these versions of the two controllers support, according to machine-controller's README.md and
-# operating-system-manager's docs/compatibility-matrix.md. New clusters get this release by default.
-machineSupport: {newestMinor: "1.36", machineController: v1.66.2, operatingSystemManager: v1.11.3}
+# operating-system-manager's docs/compatibility-matrix.md.
+machineSupport: {newestMinor: "1.37", machineController: v1.67.0, operatingSystemManager: v1.12.0}
 
 # The patch versions that etcd's upgrade guides require before the next minor release: https://etcd.io/docs/v3.7/upgrades/
 etcdUpgradesFrom: [3.5.32, 3.6.11]

@@ -7,14 +7,14 @@ wanted: machineController.deploy
 namespace: kube-system
 ready: [Deployment/machine-controller, Deployment/machine-controller-webhook]
 images:
-  machineController: quay.io/kubermatic/machine-controller:v1.66.2
+  machineController: quay.io/kubermatic/machine-controller:v1.67.0
 manifests: [access.yaml, controller.yaml, definitions.yaml, webhook.yaml]
 upstream:
   project: https://github.com/kubermatic/machine-controller
-  version: v1.66.2
+  version: v1.67.0
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubermatic/machine-controller/blob/v1.66.2/examples/machine-controller.yaml
+    - https://github.com/kubermatic/machine-controller/blob/v1.67.0/examples/machine-controller.yaml
   cluster: {cloudProvider: {none: null, hetzner: {}}}
   differences:
     - in: [ServiceAccount/machine-controller/machine-controller]

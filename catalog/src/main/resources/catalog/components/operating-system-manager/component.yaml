@@ -7,18 +7,18 @@ after: [machine-controller]
 namespace: kube-system
 ready: [Deployment/operating-system-manager, Deployment/operating-system-manager-webhook]
 images:
-  operatingSystemManager: quay.io/kubermatic/operating-system-manager:v1.11.3
+  operatingSystemManager: quay.io/kubermatic/operating-system-manager:v1.12.0
 manifests: [access.yaml, controller.yaml, definitions.yaml, settings.yaml, webhook.yaml]
 upstream:
   project: https://github.com/kubermatic/operating-system-manager
-  version: v1.11.3
+  version: v1.12.0
   license: Apache-2.0
   comparedWith:
-    - https://github.com/kubermatic/operating-system-manager/blob/v1.11.3/deploy/operating-system-manager.yaml
-    - https://github.com/kubermatic/operating-system-manager/blob/v1.11.3/deploy/operating-system-manager-webhook.yaml
-    - https://github.com/kubermatic/operating-system-manager/blob/v1.11.3/deploy/rbac-controller.yaml
-    - https://github.com/kubermatic/operating-system-manager/blob/v1.11.3/deploy/rbac-webhook.yaml
-    - https://github.com/kubermatic/operating-system-manager/blob/v1.11.3/deploy/cloud-init-settings.yaml
+    - https://github.com/kubermatic/operating-system-manager/blob/v1.12.0/deploy/operating-system-manager.yaml
+    - https://github.com/kubermatic/operating-system-manager/blob/v1.12.0/deploy/operating-system-manager-webhook.yaml
+    - https://github.com/kubermatic/operating-system-manager/blob/v1.12.0/deploy/rbac-controller.yaml
+    - https://github.com/kubermatic/operating-system-manager/blob/v1.12.0/deploy/rbac-webhook.yaml
+    - https://github.com/kubermatic/operating-system-manager/blob/v1.12.0/deploy/cloud-init-settings.yaml
   cluster: {cloudProvider: {none: null, hetzner: {}}}
   differences:
     - in: [Deployment/operating-system-manager, Deployment/operating-system-manager-webhook]

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * The Kubernetes releases that can be installed.
  *
  * @param programs the versions of other software installed with Kubernetes
+ * @param defaultMinor see {@link #defaultVersion}
  * @param machineSupport the releases that the bundled machine controllers support
  * @param etcdUpgradesFrom for each minor release of etcd, the oldest patch version from which upstream supports the next
  * @param kubeletClientBindingFrom see {@link #bindsKubeletClient}
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  */
 public record KubernetesReleases(
         Programs programs,
+        String defaultMinor,
         MachineSupport machineSupport,
         List<String> etcdUpgradesFrom,
         List<String> kubeletClientBindingFrom,
@@ -63,7 +65,7 @@ public record KubernetesReleases(
 
     /** The version of new clusters and of examples: the newest that every bundled component supports. */
     public String defaultVersion() {
-        return releases.get(minors().indexOf(machineSupport.newestMinor())).newest();
+        return releases.get(minors().indexOf(defaultMinor)).newest();
     }
 
     /** Whether the bundled machine-controller and operating-system-manager support the release. */

@@ -61,12 +61,12 @@ class KubernetesReleasesTest {
     }
 
     @Test
-    void theDefaultVersionIsTheNewestThatTheMachineControllersSupport() {
+    void theMachineControllersSupportTheDefaultVersion() {
         assertThat(releases.defaultVersion()).isEqualTo("1.36.3");
         assertThat(releases.releases())
                 .filteredOn(releases::machinesSupport)
                 .extracting(KubernetesRelease::minor)
-                .containsExactly("1.33", "1.34", "1.35", "1.36");
+                .containsExactly("1.33", "1.34", "1.35", "1.36", "1.37");
     }
 
     /** After updating either controller, check which releases it supports and update machineSupport. */

@@ -39,7 +39,7 @@ final class InitCommand extends Subcommand {
     @Option(
             names = "--kubernetes-version",
             paramLabel = "VERSION",
-            description = "Kubernetes version. Default: the newest that machine-controller supports.")
+            description = "Kubernetes version. Default: the newest that all components support.")
     private Optional<String> version;
 
     @Option(

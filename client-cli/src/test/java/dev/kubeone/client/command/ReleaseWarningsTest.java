@@ -63,7 +63,7 @@ final class ReleaseWarningsTest extends CommandCase {
 
     @ParameterizedTest
     @ValueSource(strings = {"validate", "plan"})
-    void aReleaseThatIsTooNewForMachineControllerGetsAWarning(String command) throws IOException {
+    void theNewestReleaseWithMachineControllerGetsNoWarning(String command) throws IOException {
         environment.put("HCLOUD_TOKEN", "token");
         Files.writeString(
                 folder.resolve("kubeone.yaml"),
@@ -71,7 +71,7 @@ final class ReleaseWarningsTest extends CommandCase {
 
         assertThat(runAt(SUPPORTED, command)).isZero();
 
-        assertThat(out()).contains("machine-controller v", "Kubernetes up to 1.36, not 1.37");
+        assertThat(out()).doesNotContain("Kubernetes up to");
     }
 
     private int runAt(String instant, String command) {

@@ -2,11 +2,14 @@ package dev.kubeone.model.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kubeone.catalog.releases.KubernetesReleases;
+import dev.kubeone.catalog.releases.MachineSupport;
 import dev.kubeone.manifests.reading.ManifestReader;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReleaseSupportTest {
@@ -36,25 +39,44 @@ class ReleaseSupportTest {
 
     @Test
     void aReleaseThatIsTooNewNamesTheControllersThatAreDeployed() {
-        assertThat(warnings("1.37.2", HETZNER, TODAY))
-                .containsExactly("machine-controller v1.66.2 and operating-system-manager v1.11.3 support Kubernetes up"
+        assertThat(ofOlderControllers("1.37.2", HETZNER))
+                .contains("machine-controller v1.66.2 and operating-system-manager v1.11.3 support Kubernetes up"
                         + " to 1.36, not 1.37. Use 1.36.3, or set machineController.deploy to false if the cluster"
                         + " needs no dynamicWorkers.");
-        assertThat(warnings("1.37.2", HETZNER + "operatingSystemManager: {deploy: false}", TODAY))
-                .singleElement()
+        assertThat(ofOlderControllers("1.37.2", HETZNER + "operatingSystemManager: {deploy: false}"))
+                .get()
                 .asString()
                 .startsWith("machine-controller v1.66.2 supports Kubernetes up to 1.36");
     }
 
     @Test
     void theControllersMatterOnlyIfDeployedAndTooOld() {
-        assertThat(warnings("1.36.3", HETZNER, TODAY)).isEmpty();
-        assertThat(warnings("1.37.2", NO_PROVIDER, TODAY)).isEmpty();
-        assertThat(warnings("1.37.2", HETZNER + "machineController: {deploy: false}", TODAY))
+        assertThat(warnings("1.37.2", HETZNER, TODAY)).isEmpty();
+        assertThat(ofOlderControllers("1.36.3", HETZNER)).isEmpty();
+        assertThat(ofOlderControllers("1.37.2", NO_PROVIDER)).isEmpty();
+        assertThat(ofOlderControllers("1.37.2", HETZNER + "machineController: {deploy: false}"))
                 .isEmpty();
     }
 
+    private static Optional<String> ofOlderControllers(String version, String provider) {
+        var bundled = KubernetesReleases.bundled();
+        var releases = new KubernetesReleases(
+                bundled.programs(),
+                "1.36",
+                new MachineSupport("1.36", "v1.66.2", "v1.11.3"),
+                List.of(),
+                List.of(),
+                bundled.releases(),
+                List.of());
+        return ReleaseSupport.tooNewForMachines(
+                releases, releases.of(version).orElseThrow(), manifest(version, provider));
+    }
+
     private static List<String> warnings(String version, String provider, String now) {
+        return ReleaseSupport.warnings(manifest(version, provider), Clock.fixed(Instant.parse(now), ZoneOffset.UTC));
+    }
+
+    private static KubeOneCluster manifest(String version, String provider) {
         var reading = ManifestReader.of("""
                         apiVersion: kubeone.k8c.io/v1beta2
                         kind: KubeOneCluster
@@ -64,6 +86,6 @@ class ReleaseSupportTest {
                         %s
                         """.formatted(version, provider)).read();
         assertThat(reading.problems()).isEmpty();
-        return ReleaseSupport.warnings(reading.manifest(), Clock.fixed(Instant.parse(now), ZoneOffset.UTC));
+        return reading.manifest();
     }
 }

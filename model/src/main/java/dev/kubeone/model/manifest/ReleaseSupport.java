@@ -22,7 +22,7 @@ public final class ReleaseSupport {
     public static List<String> warnings(KubeOneCluster manifest, Clock clock) {
         var release = RELEASES.of(manifest.versions().kubernetes()).orElseThrow();
         var today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
-        return Stream.of(endOfSupport(release, today), tooNewForMachines(release, manifest))
+        return Stream.of(endOfSupport(release, today), tooNewForMachines(RELEASES, release, manifest))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -43,17 +43,18 @@ public final class ReleaseSupport {
                 .orElse("Update KubeOne. All Kubernetes releases in this version have reached their end of support.");
     }
 
-    private static Optional<String> tooNewForMachines(KubernetesRelease release, KubeOneCluster manifest) {
-        if (RELEASES.machinesSupport(release)
+    static Optional<String> tooNewForMachines(
+            KubernetesReleases releases, KubernetesRelease release, KubeOneCluster manifest) {
+        if (releases.machinesSupport(release)
                 || !Boolean.TRUE.equals(manifest.machineController().deploy())) {
             return Optional.empty();
         }
-        var support = RELEASES.machineSupport();
+        var support = releases.machineSupport();
         var controllers = Boolean.TRUE.equals(manifest.operatingSystemManager().deploy())
                 ? " and operating-system-manager " + support.operatingSystemManager() + " support"
                 : " supports";
         return Optional.of("machine-controller " + support.machineController() + controllers + " Kubernetes up to "
-                + support.newestMinor() + ", not " + release.minor() + ". Use " + RELEASES.defaultVersion()
+                + support.newestMinor() + ", not " + release.minor() + ". Use " + releases.defaultVersion()
                 + ", or set machineController.deploy to false if the cluster needs no dynamicWorkers.");
     }
 }

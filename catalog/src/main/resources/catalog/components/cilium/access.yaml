@@ -1,12 +1,13 @@
 {{- $cilium := .Config.ClusterNetwork.CNI.Cilium }}
 {{- $read := list "get" "list" "watch" | toJson }}
 {{- $write := list "create" "update" "patch" "delete" | toJson }}
-{{- $kinds := list
-  "ciliumbgpadvertisements" "ciliumbgpclusterconfigs" "ciliumbgpnodeconfigoverrides" "ciliumbgpnodeconfigs"
-  "ciliumbgppeerconfigs" "ciliumcidrgroups" "ciliumclusterwideenvoyconfigs" "ciliumclusterwidenetworkpolicies"
+{{- $bgp := list
+  "ciliumbgpadvertisements" "ciliumbgpclusterconfigs" "ciliumbgpnodeconfigoverrides" "ciliumbgpnodeconfigs" "ciliumbgppeerconfigs" }}
+{{- $kinds := concat $bgp (list
+  "ciliumcidrgroups" "ciliumclusterwideenvoyconfigs" "ciliumclusterwidenetworkpolicies" "ciliumdatapathplugins"
   "ciliumegressgatewaypolicies" "ciliumendpoints" "ciliumendpointslices" "ciliumenvoyconfigs" "ciliumgatewayclassconfigs"
   "ciliumidentities" "ciliuml2announcementpolicies" "ciliumloadbalancerippools" "ciliumlocalredirectpolicies"
-  "ciliumnetworkpolicies" "ciliumnodeconfigs" "ciliumnodes" "ciliumpodippools" }}
+  "ciliumnetworkpolicies" "ciliumnodeconfigs" "ciliumnodes" "ciliumpodippools") }}
 {{- range $account := list "cilium" "cilium-envoy" "cilium-operator" }}
 ---
 apiVersion: v1
@@ -23,12 +24,12 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: cilium}
 rules:
-  - {apiGroups: [""], resources: [namespaces, nodes, pods, services, endpoints], verbs: {{ $read }}}
+  - {apiGroups: [""], resources: [namespaces, nodes, pods, services], verbs: {{ $read }}}
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: {{ $read }}}
   - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: {{ $read }}}
   - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: {{ $read }}}
   - apiGroups: [cilium.io]
-    resources: {{ concat (without $kinds "ciliumgatewayclassconfigs") (list "ciliumbgppeeringpolicies") | toJson }}
+    resources: {{ without $kinds "ciliumgatewayclassconfigs" | toJson }}
     verbs: [list, watch]
   - {apiGroups: [cilium.io], resources: [ciliumendpoints, ciliumidentities, ciliumnodes], verbs: [create]}
   - {apiGroups: [cilium.io], resources: [ciliumidentities], verbs: [update]}
@@ -51,7 +52,7 @@ rules:
   - {apiGroups: [""], resources: [configmaps], resourceNames: [cilium-config], verbs: [patch]}
   - {apiGroups: [""], resources: [nodes], verbs: [list, watch, patch]}
   - {apiGroups: [""], resources: [nodes/status], verbs: [patch]}
-  - {apiGroups: [""], resources: [namespaces, secrets, services, endpoints], verbs: {{ $read }}}
+  - {apiGroups: [""], resources: [namespaces, secrets, serviceaccounts, services], verbs: {{ $read }}}
   - {apiGroups: [""], resources: [services/status], verbs: [update, patch]}
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: {{ $read }}}
   - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, get, update]}
@@ -63,6 +64,13 @@ rules:
       - {{ . }}.cilium.io
       {{- end }}
     verbs: [update]
+  - apiGroups: [apiextensions.k8s.io]
+    resources: [customresourcedefinitions/status]
+    resourceNames:
+      {{- range $bgp }}
+      - {{ . }}.cilium.io
+      {{- end }}
+    verbs: [update]
   - apiGroups: [cilium.io]
     resources:
       - ciliumbgpadvertisements
@@ -70,8 +78,9 @@ rules:
       - ciliumbgpnodeconfigoverrides
       - ciliumbgpnodeconfigs
       - ciliumbgppeerconfigs
-      - ciliumbgppeeringpolicies
+      - ciliumcidrgroups
       - ciliumclusterwidenetworkpolicies
+      - ciliumdatapathplugins
       - ciliumendpoints
       - ciliumendpointslices
       - ciliumenvoyconfigs
@@ -82,12 +91,7 @@ rules:
       - ciliumpodippools
     verbs: {{ $read }}
   - apiGroups: [cilium.io]
-    resources:
-      - ciliumbgpadvertisements
-      - ciliumbgpnodeconfigs
-      - ciliumbgppeerconfigs
-      - ciliumendpointslices
-      - ciliumenvoyconfigs
+    resources: {{ concat $bgp (list "ciliumcidrgroups" "ciliumendpointslices" "ciliumenvoyconfigs") | toJson }}
     verbs: {{ $write }}
   - apiGroups: [cilium.io]
     resources: [ciliumclusterwidenetworkpolicies, ciliumnetworkpolicies]
@@ -110,12 +114,18 @@ rules:
   # Each gateway gets a service.
   - {apiGroups: [""], resources: [services, endpoints], verbs: {{ $write }}}
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: {{ $write }}}
+  - {apiGroups: [""], resources: [configmaps], verbs: {{ $read }}}
+  {{- $gateway := list
+    "backendtlspolicies" "gatewayclasses" "gateways" "grpcroutes" "httproutes" "listenersets" "tcproutes" "tlsroutes" "udproutes" }}
   - apiGroups: [gateway.networking.k8s.io]
-    resources: [gatewayclasses, gateways, grpcroutes, httproutes, referencegrants, referencepolicies, tlsroutes]
+    resources: {{ concat $gateway (list "referencegrants" "referencepolicies") | toJson }}
     verbs: {{ $read }}
   - {apiGroups: [gateway.networking.k8s.io], resources: [gatewayclasses], verbs: [patch]}
   - apiGroups: [gateway.networking.k8s.io]
-    resources: [gatewayclasses/status, gateways/status, grpcroutes/status, httproutes/status, tlsroutes/status]
+    resources:
+      {{- range $gateway }}
+      - {{ . }}/status
+      {{- end }}
     verbs: [update, patch]
   - {apiGroups: [cilium.io], resources: [ciliumgatewayclassconfigs], verbs: {{ $read }}}
   - {apiGroups: [cilium.io], resources: [ciliumgatewayclassconfigs/status], verbs: [update, patch]}

@@ -10,20 +10,20 @@ enforcesNetworkPolicies: true
 namespace: kube-system
 ready: [DaemonSet/cilium, DaemonSet/cilium-envoy, Deployment/cilium-operator, Deployment/hubble-relay, Deployment/hubble-ui]
 images:
-  agent: quay.io/cilium/cilium:v1.19.6
-  operator: quay.io/cilium/operator-generic:v1.19.6
-  envoy: quay.io/cilium/cilium-envoy:v1.36.9-1782267392-edeb3f2af56c37c407efa1f63f0b32f595399bbc
-  relay: quay.io/cilium/hubble-relay:v1.19.6
-  certificates: quay.io/cilium/certgen:v0.4.6
-  interface: quay.io/cilium/hubble-ui:v0.13.5
-  interfaceBackend: quay.io/cilium/hubble-ui-backend:v0.13.5
+  agent: quay.io/cilium/cilium:v1.20.6
+  operator: quay.io/cilium/operator-generic:v1.20.6
+  envoy: quay.io/cilium/cilium-envoy:v1.39.6-1797429936-be3ad306cce229ce1db92133f22896ce20ebaae8
+  relay: quay.io/cilium/hubble-relay:v1.20.6
+  certificates: quay.io/cilium/certgen:v0.4.15
+  interface: quay.io/cilium/hubble-ui:v0.13.7
+  interfaceBackend: quay.io/cilium/hubble-ui-backend:v0.13.7
 manifests: [access.yaml, agent.yaml, configuration.yaml, envoy.yaml, hubble.yaml, operator.yaml]
 upstream:
   project: https://github.com/cilium/cilium
-  version: v1.19.6
+  version: v1.20.6
   license: Apache-2.0
   comparedWith:
-    - https://github.com/cilium/charts/blob/009b5e95/cilium-1.19.6.tgz
+    - https://github.com/cilium/cilium/tree/v1.20.6/install/kubernetes/cilium
   helmValues: [cni.exclusive=false, hubble.relay.enabled=true, hubble.ui.enabled=true, hubble.tls.auto.method=cronJob]
   cluster: {clusterNetwork: {cni: {cilium: {enableHubble: true}}}}
   differences:
@@ -45,6 +45,6 @@ upstream:
     - in: [Deployment/cilium-operator]
       missing: [flag --debug]
       reason: The operator reads the key debug from the mounted ConfigMap.
-    - in: [Job/hubble-generate-certs-4a8b800e16, CronJob/hubble-generate-certs]
+    - in: [Job/hubble-generate-certs-bc4d9417c6, CronJob/hubble-generate-certs]
       missing: [env CILIUM_CERTGEN_CONFIG=<text fe22c109>]
       reason: The same two certificates, in another YAML layout.

@@ -29,7 +29,10 @@ data:
   gateway-api-hostnetwork-enabled: "false"
   gateway-api-secrets-namespace: cilium-secrets
   gateway-api-service-externaltrafficpolicy: Cluster
+  gateway-api-use-remote-address: "true"
   gateway-api-xff-num-trusted-hops: "0"
+  # The weights of TCPRoutes and UDPRoutes need this and bpf-lb-algorithm-annotation.
+  bpf-lb-sock-hostns-only: "true"
   {{- end }}
   enable-hubble: "{{ $cilium.EnableHubble }}"
   {{- if $cilium.EnableHubble }}
@@ -65,7 +68,7 @@ data:
   tunnel-source-port-range: "0-0"
   # Services.
   bpf-lb-acceleration: disabled
-  bpf-lb-algorithm-annotation: "false"
+  bpf-lb-algorithm-annotation: "{{ $cilium.EnableGatewayAPI }}"
   bpf-lb-external-clusterip: "false"
   bpf-lb-map-max: "65536"
   bpf-lb-mode-annotation: "false"
@@ -73,6 +76,7 @@ data:
   bpf-lb-source-range-all-types: "false"
   default-lb-service-ipam: lbipam
   enable-auto-protect-node-port-range: "true"
+  enable-dynamic-source-lookup-nodeport: "false"
   enable-health-check-loadbalancer-ip: "false"
   enable-health-check-nodeport: "true"
   enable-health-checking: "true"
@@ -112,12 +116,15 @@ data:
   dnsproxy-socket-linger-timeout: "10"
   enable-l7-proxy: "true"
   envoy-access-log-buffer-size: "4096"
+  envoy-access-log-enabled: "true"
   envoy-base-id: "0"
   envoy-keep-cap-netbindservice: "false"
+  envoy-node-locality-enabled: "false"
   external-envoy-proxy: "true"
   http-retry-count: "3"
   http-stream-idle-timeout: "300"
   proxy-cluster-max-connections: "1024"
+  proxy-cluster-max-pending-requests: "1024"
   proxy-cluster-max-requests: "1024"
   proxy-connect-timeout: "2"
   proxy-idle-timeout-seconds: "60"
@@ -158,6 +165,7 @@ data:
   cluster-id: "0"
   cluster-name: default
   clustermesh-cache-ttl: 0s
+  clustermesh-default-global-namespace: "true"
   clustermesh-enable-endpoint-sync: "false"
   clustermesh-enable-mcs-api: "false"
   clustermesh-mcs-api-install-crds: "true"
@@ -179,7 +187,9 @@ data:
   bpf-map-dynamic-size-ratio: "0.0025"
   bpf-policy-map-max: "16384"
   bpf-policy-stats-map-max: "65536"
+  datapath-plugins-state-dir: /var/run/cilium/plugins
   enable-bpf-clock-probe: "false"
+  enable-datapath-plugins: "false"
   enable-drift-checker: "true"
   enable-dynamic-config: "true"
   preallocate-bpf-maps: "false"

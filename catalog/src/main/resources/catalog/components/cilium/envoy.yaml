@@ -58,6 +58,7 @@ staticResources:
         clusterName: {{ $name }}
         endpoints: [{lbEndpoints: [{endpoint: {address: {pipe: {path: {{ $sockets }}/{{ $socket }}.sock}}}}]}]
       {{- if eq $socket "xds" }}
+      circuitBreakers: {thresholds: [{maxConnections: 1024, maxRequests: 1024, maxRetries: 128}]}
       typedExtensionProtocolOptions:
         envoy.extensions.upstreams.http.v3.HttpProtocolOptions:
           "@type": {{ $type }}.upstreams.http.v3.HttpProtocolOptions
@@ -163,6 +164,7 @@ spec:
             httpGet: {host: "{{ $local }}", port: 9878, path: /healthz}
             initialDelaySeconds: 5
             periodSeconds: 2
+            timeoutSeconds: 5
             failureThreshold: 105
           livenessProbe:
             httpGet: {host: "{{ $local }}", port: 9878, path: /healthz}

@@ -19,6 +19,7 @@ spec:
             - --ca-secret-namespace=kube-system
             - --ca-secret-name=cilium-ca
             - --ca-common-name=Cilium CA
+            - --ca-enforce-validity-throughout-leaves-duration=true
           env:
             - name: CILIUM_CERTGEN_CONFIG
               value: |
@@ -84,7 +85,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: hubble-ui}
 rules:
-  - {apiGroups: [""], resources: [componentstatuses, endpoints, namespaces, nodes, pods, services], verbs: [get, list, watch]}
+  - {apiGroups: [""], resources: [componentstatuses, namespaces, nodes, pods, services], verbs: [get, list, watch]}
   - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [get, list, watch]}
   - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get, list, watch]}
   - {apiGroups: [cilium.io], resources: ["*"], verbs: [get, list, watch]}
@@ -159,6 +160,7 @@ spec:
           ports: [{name: grpc, containerPort: 4245, protocol: TCP}]
           securityContext:
             allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
             runAsNonRoot: true
             runAsUser: 65532
             runAsGroup: 65532
@@ -178,7 +180,9 @@ spec:
           volumeMounts:
             - {name: config, mountPath: /etc/hubble-relay, readOnly: true}
             - {name: tls, mountPath: /var/lib/hubble-relay/tls, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
       volumes:
+        - {name: tmp, emptyDir: {}}
         - {name: config, configMap: {name: hubble-relay-config}}
         - name: tls
           projected:
@@ -234,14 +238,14 @@ spec:
       labels: {k8s-app: hubble-ui}
     spec:
       serviceAccountName: hubble-ui
-      securityContext: {fsGroup: 1001, runAsUser: 1001, runAsGroup: 1001}
+      securityContext: {fsGroup: 1001, runAsUser: 1001, runAsGroup: 1001, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       nodeSelector: {kubernetes.io/os: linux}
       tolerations: [{key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}]
       containers:
         - name: frontend
           image: "{{ .Images.interface }}"
           ports: [{name: http, containerPort: 8081, protocol: TCP}]
-          securityContext: {allowPrivilegeEscalation: false}
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           livenessProbe:
             httpGet: {port: http, path: /healthz}
           readinessProbe:
@@ -255,8 +259,8 @@ spec:
             - {name: EVENTS_SERVER_PORT, value: "8090"}
             - {name: FLOWS_API_ADDR, value: "hubble-relay:80"}
           ports: [{name: grpc, containerPort: 8090, protocol: TCP}]
-          securityContext: {allowPrivilegeEscalation: false}
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
       volumes:
         - {name: nginx, configMap: {name: hubble-ui-nginx}}
-        - {name: tmp, emptyDir: {}}
+        - {name: tmp, emptyDir: {sizeLimit: 256Mi}}
 {{- end }}

@@ -64,7 +64,7 @@ public record Cni(
      * @param kubeProxyReplacement Whether Cilium replaces kube-proxy.
      * @param enableHubble Deploy Hubble for network observability.
      * @param enableL2Announcements Respond to ARP requests for external Service IPs.
-     * @param enableGatewayAPI Enable Gateway API support. Provide the CRDs and a GatewayClass for
+     * @param enableGatewayAPI Enable Gateway API support. Provide the CRDs, v1.6.1 or later, and a GatewayClass for
      *     {@code io.cilium/gateway-controller} as an addon.
      * @param enableLocalRedirectPolicy Enable local redirect policies, with a node-local DNS cache.
      */

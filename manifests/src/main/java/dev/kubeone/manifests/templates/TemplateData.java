@@ -162,9 +162,13 @@ public final class TemplateData {
                 "KubeletImageRepository", "quay.io/kubermatic/kubelet",
                 "NodeLocalDNSVirtualIP", NODE_LOCAL_DNS,
                 "CABundleSSLCertFilePath", BUNDLE_DIRECTORY + "/" + BUNDLE_FILE));
-        Cidr.parse(manifest.clusterNetwork().serviceSubnet())
-                .ifPresent(subnet ->
-                        resources.put("CiliumNodeLocalDNSVirtualIP", NODE_LOCAL_DNS + "," + subnet.ipv4At(10)));
+        var network = manifest.clusterNetwork();
+        Cidr.parse(network.serviceSubnet()).ifPresent(subnet -> {
+            var usual = manifest.features().nodeLocalDNS().deploy() ? NODE_LOCAL_DNS : subnet.ipv4At(10);
+            resources.put(
+                    "ClusterDNS", network.clusterDNS().isEmpty() ? usual : String.join(",", network.clusterDNS()));
+            resources.put("CiliumNodeLocalDNSVirtualIP", NODE_LOCAL_DNS + "," + subnet.ipv4At(10));
+        });
         resources.put("PrivateAddressRegex", privateAddressRegex());
         return new Go.ClosedMap(resources);
     }

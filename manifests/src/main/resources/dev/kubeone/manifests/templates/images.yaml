@@ -1,132 +1,143 @@
-# The images of .InternalImages.Get, as in KubeOne 1.14. An image that depends on the Kubernetes release is keyed by the first
-# release that uses it; those before 1.34 are as in KubeOne 1.12.
+# The images of .InternalImages.Get, as in KubeOne 1.15.2. An image that depends on the Kubernetes release is keyed by the first
+# release that uses it; those of 1.34 are as in KubeOne 1.14, and earlier ones as in KubeOne 1.12.
 AwsCCM:
   "1.32": registry.k8s.io/provider-aws/cloud-controller-manager:v1.32.5
   "1.33": registry.k8s.io/provider-aws/cloud-controller-manager:v1.33.0
   "1.34": registry.k8s.io/provider-aws/cloud-controller-manager:v1.34.0
-  "1.35": registry.k8s.io/provider-aws/cloud-controller-manager:v1.35.0
-  "1.36": registry.k8s.io/provider-aws/cloud-controller-manager:v1.35.0
-AwsEbsCSI: public.ecr.aws/ebs-csi-driver/aws-ebs-csi-driver:v1.61.1
-AwsEbsCSIAttacher: public.ecr.aws/csi-components/csi-attacher:v4.12.0-eksbuild.2
-AwsEbsCSILivenessProbe: public.ecr.aws/csi-components/livenessprobe:v2.19.0-eksbuild.2
-AwsEbsCSINodeDriverRegistrar: public.ecr.aws/csi-components/csi-node-driver-registrar:v2.17.0-eksbuild.2
-AwsEbsCSIProvisioner: public.ecr.aws/csi-components/csi-provisioner:v6.2.0-eksbuild.7
-AwsEbsCSIResizer: public.ecr.aws/csi-components/csi-resizer:v2.2.0-eksbuild.2
-AwsEbsCSISnapshotter: public.ecr.aws/csi-components/csi-snapshotter:v8.6.0-eksbuild.2
+  "1.35": registry.k8s.io/provider-aws/cloud-controller-manager:v1.35.2
+  "1.36": registry.k8s.io/provider-aws/cloud-controller-manager:v1.36.1
+  "1.37": registry.k8s.io/provider-aws/cloud-controller-manager:v1.37.0
+AwsEbsCSI: public.ecr.aws/ebs-csi-driver/aws-ebs-csi-driver:v1.67.0
+AwsEbsCSIAttacher: public.ecr.aws/csi-components/csi-attacher:v4.13.0-eksbuild.1
+AwsEbsCSILivenessProbe: public.ecr.aws/csi-components/livenessprobe:v2.20.0-eksbuild.1
+AwsEbsCSINodeDriverRegistrar: public.ecr.aws/csi-components/csi-node-driver-registrar:v2.18.0-eksbuild.1
+AwsEbsCSIProvisioner: public.ecr.aws/csi-components/csi-provisioner:v6.4.0-eksbuild.1
+AwsEbsCSIResizer: public.ecr.aws/csi-components/csi-resizer:v2.3.0-eksbuild.1
+AwsEbsCSISnapshotter: public.ecr.aws/csi-components/csi-snapshotter:v8.6.0-eksbuild.10
 AzureCCM:
   "1.32": mcr.microsoft.com/oss/kubernetes/azure-cloud-controller-manager:v1.32.8
   "1.33": mcr.microsoft.com/oss/kubernetes/azure-cloud-controller-manager:v1.33.3
   "1.34": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.34.10
-  "1.35": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.35.5
-  "1.36": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.36.1
+  "1.35": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.35.9
+  "1.36": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.36.7
+  "1.37": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-controller-manager:v1.37.0
 AzureCNM:
   "1.32": mcr.microsoft.com/oss/kubernetes/azure-cloud-node-manager:v1.32.8
   "1.33": mcr.microsoft.com/oss/kubernetes/azure-cloud-node-manager:v1.33.3
   "1.34": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.34.10
-  "1.35": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.35.5
-  "1.36": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.36.1
-AzureDiskCSI: mcr.microsoft.com/oss/v2/kubernetes-csi/azuredisk-csi:v1.34.4
-AzureDiskCSIAttacher: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-attacher:v4.11.0
-AzureDiskCSILivenessProbe: mcr.microsoft.com/oss/v2/kubernetes-csi/livenessprobe:v2.18.0
-AzureDiskCSINodeDriverRegistar: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-node-driver-registrar:v2.16.0
-AzureDiskCSIProvisioner: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-provisioner:v6.2.0
-AzureDiskCSIResizer: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-resizer:v2.1.0
-AzureDiskCSISnapshotter: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-snapshotter:v8.5.0
-AzureFileCSI: mcr.microsoft.com/oss/v2/kubernetes-csi/azurefile-csi:v1.35.3
-AzureFileCSILivenessProbe: mcr.microsoft.com/oss/v2/kubernetes-csi/livenessprobe:v2.18.0
-AzureFileCSINodeDriverRegistar: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-node-driver-registrar:v2.16.0
-AzureFileCSIProvisioner: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-provisioner:v6.1.1
-AzureFileCSIResizer: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-resizer:v2.1.0
+  "1.35": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.35.9
+  "1.36": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.36.7
+  "1.37": mcr.microsoft.com/oss/v2/kubernetes/azure-cloud-node-manager:v1.37.0
+AzureDiskCSI: mcr.microsoft.com/oss/v2/kubernetes-csi/azuredisk-csi:v1.36.1
+AzureDiskCSIAttacher: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-attacher:v4.12.0
+AzureDiskCSILivenessProbe: mcr.microsoft.com/oss/v2/kubernetes-csi/livenessprobe:v2.19.0
+AzureDiskCSINodeDriverRegistar: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-node-driver-registrar:v2.17.0
+AzureDiskCSIProvisioner: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-provisioner:v6.3.0
+AzureDiskCSIResizer: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-resizer:v2.2.1
+AzureDiskCSISnapshotter: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-snapshotter:v8.6.0
+AzureFileCSI: mcr.microsoft.com/oss/v2/kubernetes-csi/azurefile-csi:v1.35.10
+AzureFileCSILivenessProbe: mcr.microsoft.com/oss/v2/kubernetes-csi/livenessprobe:v2.19.0
+AzureFileCSINodeDriverRegistar: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-node-driver-registrar:v2.17.0
+AzureFileCSIProvisioner: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-provisioner:v6.3.0
+AzureFileCSIResizer: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-resizer:v2.2.0
 AzureFileCSISnapshotter: mcr.microsoft.com/oss/v2/kubernetes-csi/csi-snapshotter:v8.5.0
 BackupResticSnapshotter: registry.k8s.io/etcd:3.5.32-0
 BackupResticUploader: ghcr.io/restic/restic:0.19.1
-CSISnapshotController: registry.k8s.io/sig-storage/snapshot-controller:v8.1.1
+CSISnapshotController: registry.k8s.io/sig-storage/snapshot-controller:v8.7.0
 CSISnapshotWebhook: registry.k8s.io/sig-storage/snapshot-validation-webhook:v8.1.1
 CSIVaultSecretProvider: docker.io/hashicorp/vault-csi-provider:1.1.0
-CalicoCNI: quay.io/calico/cni:v3.32.0
-CalicoController: quay.io/calico/kube-controllers:v3.32.0
-CalicoNode: quay.io/calico/node:v3.32.0
-Cilium: quay.io/cilium/cilium:v1.19.6
-CiliumCertGen: quay.io/cilium/certgen:v0.4.6
-CiliumEnvoy: quay.io/cilium/cilium-envoy:v1.36.9-1782267392-edeb3f2af56c37c407efa1f63f0b32f595399bbc
-CiliumOperator: quay.io/cilium/operator-generic:v1.19.6
+CalicoCNI: quay.io/calico/calico:v3.33.0
+CalicoController: quay.io/calico/calico:v3.33.0
+CalicoNode: quay.io/calico/node:v3.33.0
+CalicoThirdPartyPlugins: quay.io/calico/third-party-cni-plugins:v3.33.0
+Cilium: quay.io/cilium/cilium:v1.20.2
+CiliumCertGen: quay.io/cilium/certgen:v0.4.11
+CiliumEnvoy: quay.io/cilium/cilium-envoy:v1.37.6-1789133542-cbec91f666af0bf742da986d43832932dbb26b82
+CiliumOperator: quay.io/cilium/operator-generic:v1.20.2
 ClusterAutoscaler:
   "1.32": registry.k8s.io/autoscaling/cluster-autoscaler:v1.32.3
   "1.33": registry.k8s.io/autoscaling/cluster-autoscaler:v1.33.1
   "1.34": registry.k8s.io/autoscaling/cluster-autoscaler:v1.34.3
-  "1.35": registry.k8s.io/autoscaling/cluster-autoscaler:v1.35.0
-  "1.36": registry.k8s.io/autoscaling/cluster-autoscaler:v1.35.0
-DNSNodeCache: registry.k8s.io/dns/k8s-dns-node-cache:1.26.7
-DigitalOceanCSI: docker.io/digitalocean/do-csi-plugin:v4.17.0
+  "1.35": registry.k8s.io/autoscaling/cluster-autoscaler:v1.35.2
+  "1.36": registry.k8s.io/autoscaling/cluster-autoscaler:v1.36.1
+  "1.37": registry.k8s.io/autoscaling/cluster-autoscaler:v1.36.1
+DNSNodeCache: registry.k8s.io/dns/k8s-dns-node-cache:1.27.1
+DigitalOceanCSI: docker.io/digitalocean/do-csi-plugin:v4.19.0
 DigitalOceanCSIAlpine: docker.io/library/alpine:3
-DigitalOceanCSIAttacher: registry.k8s.io/sig-storage/csi-attacher:v4.11.0
-DigitalOceanCSINodeDriverRegistar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.16.0
-DigitalOceanCSIProvisioner: registry.k8s.io/sig-storage/csi-provisioner:v6.2.0
-DigitalOceanCSIResizer: registry.k8s.io/sig-storage/csi-resizer:v2.1.0
-DigitalOceanCSISnapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.5.0
-DigitaloceanCCM: docker.io/digitalocean/digitalocean-cloud-controller-manager:v0.1.67
+DigitalOceanCSIAttacher: registry.k8s.io/sig-storage/csi-attacher:v4.13.0
+DigitalOceanCSINodeDriverRegistar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.18.0
+DigitalOceanCSIProvisioner: registry.k8s.io/sig-storage/csi-provisioner:v6.3.0
+DigitalOceanCSIResizer: registry.k8s.io/sig-storage/csi-resizer:v2.2.1
+DigitalOceanCSISnapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.6.0
+DigitaloceanCCM: docker.io/digitalocean/digitalocean-cloud-controller-manager:v0.1.71
 EquinixMetalCCM: quay.io/equinix-oss/cloud-provider-equinix-metal:v3.8.1
 Flannel: docker.io/flannel/flannel:v0.24.4
-GCPCCM: registry.k8s.io/cloud-provider-gcp/cloud-controller-manager:v36.0.7
+GCPCCM: registry.k8s.io/cloud-provider-gcp/cloud-controller-manager:v37.0.1
 GCPComputeCSIAttacher: registry.k8s.io/sig-storage/csi-attacher:v4.8.1
-GCPComputeCSIDriver: registry.k8s.io/cloud-provider-gcp/gcp-compute-persistent-disk-csi-driver:v1.26.0
+GCPComputeCSIDriver: registry.k8s.io/cloud-provider-gcp/gcp-compute-persistent-disk-csi-driver:v1.27.1
 GCPComputeCSINodeDriverRegistrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.13.0
 GCPComputeCSIProvisioner: registry.k8s.io/sig-storage/csi-provisioner:v6.0.0
 GCPComputeCSIResizer: registry.k8s.io/sig-storage/csi-resizer:v2.0.0
 GCPComputeCSISnapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.2.1
-HetznerCCM: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.34.0
-HetznerCSI: docker.io/hetznercloud/hcloud-csi-driver:v2.21.2
-HetznerCSIAttacher: registry.k8s.io/sig-storage/csi-attacher:v4.11.0
-HetznerCSILivenessProbe: registry.k8s.io/sig-storage/livenessprobe:v2.18.0
-HetznerCSINodeDriverRegistar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.16.0
-HetznerCSIProvisioner: registry.k8s.io/sig-storage/csi-provisioner:v6.2.0
-HetznerCSIResizer: registry.k8s.io/sig-storage/csi-resizer:v2.1.0
-HubbleRelay: quay.io/cilium/hubble-relay:v1.19.6
-HubbleUI: quay.io/cilium/hubble-ui:v0.13.5
-HubbleUIBackend: quay.io/cilium/hubble-ui-backend:v0.13.5
+HetznerCCM: docker.io/hetznercloud/hcloud-cloud-controller-manager:v1.39.2
+HetznerCSI: docker.io/hetznercloud/hcloud-csi-driver:v2.24.1
+HetznerCSIAttacher: registry.k8s.io/sig-storage/csi-attacher:v4.13.0
+HetznerCSILivenessProbe: registry.k8s.io/sig-storage/livenessprobe:v2.20.0
+HetznerCSINodeDriverRegistar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.18.0
+HetznerCSIProvisioner: registry.k8s.io/sig-storage/csi-provisioner:v6.3.0
+HetznerCSIResizer: registry.k8s.io/sig-storage/csi-resizer:v2.2.1
+HubbleRelay: quay.io/cilium/hubble-relay:v1.20.2
+HubbleUI: quay.io/cilium/hubble-ui:v0.13.6
+HubbleUIBackend: quay.io/cilium/hubble-ui-backend:v0.13.6
 KubeVirtCCM: quay.io/kubevirt/kubevirt-cloud-controller-manager:v0.6.0
 KubeVirtCSI: quay.io/kubermatic/kubevirt-csi-driver:v0.4.5
 KubeVirtCSIAttacher: quay.io/openshift/origin-csi-external-attacher:4.20.0
+KubeVirtCSIDriverOperator: quay.io/kubermatic/kubevirt-csi-driver-operator:v0.5.3
 KubeVirtCSILivenessProbe: quay.io/openshift/origin-csi-livenessprobe:4.20.0
 KubeVirtCSINodeDriverRegistrar: quay.io/openshift/origin-csi-node-driver-registrar:4.20.0
 KubeVirtCSIProvisioner: quay.io/openshift/origin-csi-external-provisioner:4.20.0
-MachineController: quay.io/kubermatic/machine-controller:v1.66.1
-MetricsServer: registry.k8s.io/metrics-server/metrics-server:v0.8.1
-NutanixCCM: ghcr.io/nutanix-cloud-native/cloud-provider-nutanix/controller:v0.5.2
-NutanixCSI: docker.io/nutanix/ntnx-csi:3.3.4
-NutanixCSIAttacher: registry.k8s.io/sig-storage/csi-attacher:v4.8.1
-NutanixCSIExternalHealthMonitor: registry.k8s.io/sig-storage/csi-external-health-monitor-controller:v0.14.0
-NutanixCSILivenessProbe: registry.k8s.io/sig-storage/livenessprobe:v2.15.0
-NutanixCSIPrecheck: docker.io/nutanix/ntnx-csi-precheck:3.3.4
-NutanixCSIProvisioner: registry.k8s.io/sig-storage/csi-provisioner:v5.2.0
-NutanixCSIRegistrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.13.0
-NutanixCSIResizer: registry.k8s.io/sig-storage/csi-resizer:v1.13.2
-NutanixCSISnapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v3.0.3
+KubeVirtCSIResizer: registry.k8s.io/sig-storage/csi-resizer:v2.2.1
+KubeVirtCSISnapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.6.0
+MachineController: quay.io/kubermatic/machine-controller:v1.67.0
+MetricsServer: registry.k8s.io/metrics-server/metrics-server:v0.9.0
+NutanixCCM: ghcr.io/nutanix-cloud-native/cloud-provider-nutanix/controller:v0.6.3
+NutanixCSI: docker.io/nutanix/ntnx-csi:3.9.0
+NutanixCSIAttacher: registry.k8s.io/sig-storage/csi-attacher:v4.12.0
+NutanixCSIAuthAgent: docker.io/nutanix/ntnx-csi-authagent:3.9.0
+NutanixCSIExternalHealthMonitor: registry.k8s.io/sig-storage/csi-external-health-monitor-controller:v0.18.0
+NutanixCSILivenessProbe: registry.k8s.io/sig-storage/livenessprobe:v2.19.0
+NutanixCSIPrecheck: docker.io/nutanix/ntnx-csi-precheck:3.9.0
+NutanixCSIProvisioner: registry.k8s.io/sig-storage/csi-provisioner:v5.3.0
+NutanixCSIRegistrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.17.0
+NutanixCSIResizer: registry.k8s.io/sig-storage/csi-resizer:v2.2.1
+NutanixCSISnapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.6.0
 OpenstackCCM:
   "1.32": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.32.1
   "1.33": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.33.1
   "1.34": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.34.1
   "1.35": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.35.0
   "1.36": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.36.0
+  "1.37": registry.k8s.io/provider-os/openstack-cloud-controller-manager:v1.37.1
 OpenstackCSI:
   "1.32": registry.k8s.io/provider-os/cinder-csi-plugin:v1.32.1
   "1.33": registry.k8s.io/provider-os/cinder-csi-plugin:v1.33.1
   "1.34": registry.k8s.io/provider-os/cinder-csi-plugin:v1.34.1
   "1.35": registry.k8s.io/provider-os/cinder-csi-plugin:v1.35.0
   "1.36": registry.k8s.io/provider-os/cinder-csi-plugin:v1.36.0
+  "1.37": registry.k8s.io/provider-os/cinder-csi-plugin:v1.37.1
 OpenstackCSIAttacher: registry.k8s.io/sig-storage/csi-attacher:v4.10.0
 OpenstackCSILivenessProbe: registry.k8s.io/sig-storage/livenessprobe:v2.17.0
 OpenstackCSINodeDriverRegistar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.15.0
 OpenstackCSIProvisioner: registry.k8s.io/sig-storage/csi-provisioner:v5.3.0
 OpenstackCSIResizer: registry.k8s.io/sig-storage/csi-resizer:v1.14.0
-OpenstackCSISnapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.3.0
-OperatingSystemManager: quay.io/kubermatic/operating-system-manager:v1.11.1
+OpenstackCSISnapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.4.0
+OperatingSystemManager: quay.io/kubermatic/operating-system-manager:v1.12.0
 SecretStoreCSIDriver: registry.k8s.io/csi-secrets-store/driver:v1.2.1
 SecretStoreCSIDriverCRDs: registry.k8s.io/csi-secrets-store/driver-crds:v1.2.1
 SecretStoreCSIDriverLivenessProbe: registry.k8s.io/sig-storage/livenessprobe:v2.7.0
 SecretStoreCSIDriverNodeRegistrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.5.1
 UUApline: docker.io/library/alpine:3.23
-UUFluo: ghcr.io/flatcar/flatcar-linux-update-operator:v0.10.0-rc1
+UUFluo: ghcr.io/flatcar/flatcar-linux-update-operator:v0.10.0
 VMwareCloudDirectorCSI: projects.registry.vmware.com/vmware-cloud-director/cloud-director-named-disk-csi-driver:1.6.0
 VMwareCloudDirectorCSIAttacher: registry.k8s.io/sig-storage/csi-attacher:v3.2.1
 VMwareCloudDirectorCSINodeDriverRegistrar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.2.0
@@ -138,13 +149,14 @@ VsphereCCM:
   "1.34": registry.k8s.io/cloud-pv-vsphere/cloud-provider-vsphere:v1.34.0
   "1.35": registry.k8s.io/cloud-pv-vsphere/cloud-provider-vsphere:v1.35.1
   "1.36": registry.k8s.io/cloud-pv-vsphere/cloud-provider-vsphere:v1.36.0
-VsphereCSIAttacher: registry.k8s.io/sig-storage/csi-attacher:v4.9.0
-VsphereCSIDriver: registry.k8s.io/csi-vsphere/driver:v3.7.1
-VsphereCSILivenessProbe: registry.k8s.io/sig-storage/livenessprobe:v2.15.0
-VsphereCSINodeDriverRegistar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.13.0
+  "1.37": registry.k8s.io/cloud-pv-vsphere/cloud-provider-vsphere:v1.37.0
+VsphereCSIAttacher: registry.k8s.io/sig-storage/csi-attacher:v4.10.0
+VsphereCSIDriver: registry.k8s.io/csi-vsphere/driver:v3.8.0
+VsphereCSILivenessProbe: registry.k8s.io/sig-storage/livenessprobe:v2.17.0
+VsphereCSINodeDriverRegistar: registry.k8s.io/sig-storage/csi-node-driver-registrar:v2.14.0
 VsphereCSIProvisioner: registry.k8s.io/sig-storage/csi-provisioner:v4.0.1
-VsphereCSIResizer: registry.k8s.io/sig-storage/csi-resizer:v1.12.0
-VsphereCSISnapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.2.0
-VsphereCSISyncer: registry.k8s.io/csi-vsphere/syncer:v3.7.1
+VsphereCSIResizer: registry.k8s.io/sig-storage/csi-resizer:v2.0.0
+VsphereCSISnapshotter: registry.k8s.io/sig-storage/csi-snapshotter:v8.4.0
+VsphereCSISyncer: registry.k8s.io/csi-vsphere/syncer:v3.8.0
 WeaveNetCNIKube: docker.io/weaveworks/weave-kube:2.8.1
 WeaveNetCNINPC: docker.io/weaveworks/weave-npc:2.8.1

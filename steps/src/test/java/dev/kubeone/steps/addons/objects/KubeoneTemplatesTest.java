@@ -128,6 +128,12 @@ class KubeoneTemplatesTest {
                 {{ index .Resources "CABundleSSLCertFilePath" }} => /etc/kubeone/certs/ca-certificates.crt
                 {{ .DeployCSIAddon }} {{ .CCMClusterName }} {{ .CalicoIptablesBackend }} => false demo Auto
                 """);
+        var noCache = NONE + "features: {nodeLocalDNS: {deploy: false}}\n";
+        assertRenders(NONE, "{{ .Resources.ClusterDNS }} => 169.254.20.10");
+        assertRenders(noCache, "{{ .Resources.ClusterDNS }} => 10.96.0.10");
+        assertRenders(
+                noCache + "clusterNetwork: {clusterDNS: [10.0.0.1, 10.0.0.2]}\n",
+                "{{ .Resources.ClusterDNS }} => 10.0.0.1,10.0.0.2");
     }
 
     @Test

@@ -106,7 +106,7 @@ public record ManifestSource(String file, Path directory, TerraformFile terrafor
                     "read the manifest",
                     file,
                     "this version cannot provision machines for controlPlane.nodeSets",
-                    "list the hosts under controlPlane.hosts; for a running cluster, use kubeone-client config import -m FILE --host ADDRESS");
+                    "replace them with controlPlane.hosts, or with Terraform's output and -t; for a running cluster, use kubeone-client config import -m FILE --host ADDRESS");
         }
         return new ManifestFile(
                 ManifestPaths.absolute(reading.manifest(), folder()),

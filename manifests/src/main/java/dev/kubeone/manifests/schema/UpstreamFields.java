@@ -30,10 +30,9 @@ public final class UpstreamFields {
      * have.
      */
     public static Optional<String> since(String pattern) {
-        return Stream.concat(within(pattern), File.LINES.stream().filter(line -> isOrIsUnder(pattern, line.leaf())))
-                .map(Line::since)
-                .sorted()
-                .findFirst();
+        var lines =
+                has(pattern) ? within(pattern) : File.LINES.stream().filter(line -> isOrIsUnder(pattern, line.leaf()));
+        return lines.map(Line::since).sorted().findFirst();
     }
 
     private static Stream<Line> within(String pattern) {

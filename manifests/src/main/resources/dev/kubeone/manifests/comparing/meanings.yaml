@@ -56,6 +56,9 @@
 - {path: cloudProvider.secretProviderClassName, effect: OBJECTS, text: "Cloud components read their credentials from a different source."}
 - {path: cloudProvider.aws.region, effect: OBJECTS, text: "Affects the addons whose templates read it."}
 - {path: cloudProvider.aws.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}
+- {path: cloudProvider.azure.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}
+- {path: cloudProvider.digitalocean.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}
+- {path: cloudProvider.gce.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}
 - {path: cloudProvider.hetzner.networkID, effect: OBJECTS, text: "The cloud controller uses a different network. The hosts must already be attached to it."}
 - {path: cloudProvider.hetzner.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}
 - {path: cloudProvider.kubevirt.controlPlane, effect: MACHINES, text: "Affects the control plane load balancer at the provider."}

@@ -6,13 +6,16 @@ gaps:
   - path: controlPlane.nodeSets[]
     effect: blocks
     reason: control plane machines are not provisioned
-    instead: create the hosts and list them under controlPlane.hosts
+    instead: list the hosts under controlPlane.hosts, or create them with Terraform and pass -t; for a running cluster, use config import
   - path: clusterNetwork.cni.weaveNet
     effect: blocks
     reason: Weave Net is no longer maintained
     instead: deploy a CNI plugin as an addon and set external {}
   - {path: cloudProvider.aws.region, effect: warns, reason: the control plane is not provisioned, instead: controllers use the region of their instance or of cloudProviderSpec}
   - {path: cloudProvider.aws.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
+  - {path: cloudProvider.azure.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
+  - {path: cloudProvider.digitalocean.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
+  - {path: cloudProvider.gce.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
   - {path: cloudProvider.hetzner.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
   - {path: cloudProvider.kubevirt.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}
   - {path: cloudProvider.openstack.controlPlane, effect: warns, reason: the control plane load balancer is not provisioned, instead: create one and set apiEndpoint.host}

@@ -99,14 +99,14 @@ class FieldTablesTest {
     }
 
     @Test
-    void kubeOnesManifestHas239LeafFields() {
+    void kubeOnesManifestHas242LeafFields() {
         List<String> all = UpstreamFields.leaves();
         List<String> ours = leaves(ClusterFields.SHAPE, "");
         System.out.printf(
                 "%d of %d leaf fields are supported%n",
                 all.stream().filter(ours::contains).count(), all.size());
 
-        assertThat(all).hasSize(239).doesNotHaveDuplicates();
+        assertThat(all).hasSize(242).doesNotHaveDuplicates();
     }
 
     @Test

@@ -48,14 +48,15 @@ final class CredentialCheckTest {
     }
 
     private static CloudProvider provider(Plain others, Hetzner hetzner, None none) {
+        var provisioning = others == null ? null : new CloudProvider.Provisioning(Map.of());
         return CloudProviderBuilder.builder()
                 .cloudConfig("")
                 .csiConfig("")
                 .secretProviderClassName("")
                 .aws(others == null ? null : new CloudProvider.Aws("", null))
-                .azure(others)
-                .digitalocean(others)
-                .gce(others)
+                .azure(provisioning)
+                .digitalocean(provisioning)
+                .gce(provisioning)
                 .hetzner(hetzner)
                 .kubevirt(others == null ? null : new Kubevirt("", false, false, null, List.of(), List.of()))
                 .nutanix(others)

@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
 @Block("provider")
 public record CloudProvider(
         @Nullable Aws aws,
-        @Field(like = "{}") @Nullable Plain azure,
-        @Field(like = "{}") @Nullable Plain digitalocean,
-        @Field(like = "{}") @Nullable Plain gce,
+        @Nullable Provisioning azure,
+        @Nullable Provisioning digitalocean,
+        @Nullable Provisioning gce,
         @Nullable Hetzner hetzner,
         @Nullable Kubevirt kubevirt,
         @Field(like = "{}") @Nullable Plain nutanix,
@@ -112,6 +112,21 @@ public record CloudProvider(
     /** Marks a provider that has no settings. */
     @Block("provider %s")
     public record Plain() {}
+
+    /**
+     * An empty field is not serialized, which keeps the digests of stored manifests.
+     *
+     * @param controlPlane Settings for provisioning the machines in {@code controlPlane.nodeSets}.
+     */
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    @Block("provider %s")
+    public record Provisioning(
+            @Field(like = "{loadBalancer: {name: demo-kubeapi}}")
+            Map<String, Object> controlPlane) {
+        public Provisioning {
+            controlPlane = controlPlane == null ? Map.of() : FreeForm.copyOf(controlPlane);
+        }
+    }
 
     /** Marks a cluster without a cloud provider. */
     @Block("no provider")

@@ -91,6 +91,33 @@ class KubeOneObjectsIT {
         assertThat(cluster.find(copy)).isPresent();
     }
 
+    /** From 1.15, KubeOne uses server-side apply, with the same field manager as ours. */
+    @Test
+    void objectsThatKubeOneAppliedOnTheServerAreUpdatedRecreatedAndPruned() {
+        var updated = deployment("updated", "updated", "new");
+        var recreated = deployment("recreated", "new", "server");
+        var obsolete = deployment("obsolete", "obsolete", "server");
+        for (var old :
+                List.of(deployment("updated", "updated", "old"), deployment("recreated", "old", "server"), obsolete)) {
+            var typed = Fabric8Objects.typed(cluster.client(), List.of(labeled(old, "mall")))
+                    .get(0);
+            cluster.client().resource(typed).fieldManager("kubeone").serverSideApply();
+        }
+        var before = cluster.uids(updated);
+
+        var plan = cluster.plan(Wanted.NOTHING.addon("mall", updated + "---\n" + recreated));
+        assertThat(plan.reasons())
+                .contains("Deployment default/recreated is deleted and created again", "default/obsolete");
+        cluster.apply(plan);
+
+        assertThat(cluster.uids(updated)).isEqualTo(before);
+        assertThat(cluster.tree(updated).at("/spec/template/spec/containers").findValuesAsText("name"))
+                .containsExactly("new");
+        assertThat(cluster.tree(recreated).at("/spec/selector/matchLabels/app").asText())
+                .isEqualTo("new");
+        assertThat(cluster.find(obsolete)).isEmpty();
+    }
+
     @Test
     void aWorkloadWithoutKubeOnesLabelIsNeverRecreated() {
         create(Manifests.parse(deployment("theirs", "old", "server")).get(0), KUBECTL);

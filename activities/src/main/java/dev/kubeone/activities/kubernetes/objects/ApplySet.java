@@ -112,7 +112,7 @@ public final class ApplySet {
         }
         return labels.containsKey(MEMBER_LABEL)
                 ? id().equals(labels.get(MEMBER_LABEL)) && isAppliedByUs(object)
-                : kubeoneName().equals(labels.get(KUBEONE_LABEL)) && KubeOneObjects.isAppliedWithKubectl(object);
+                : kubeoneName().equals(labels.get(KUBEONE_LABEL)) && KubeOneObjects.isUntouched(object);
     }
 
     /** Whether we have applied the object as a member of any set. */
@@ -120,10 +120,10 @@ public final class ApplySet {
         return !Metadata.label(object, MEMBER_LABEL).isEmpty() && isAppliedByUs(object);
     }
 
-    /** Whether the original KubeOne applied the object as part of an addon. */
+    /** Whether the object has the label of an addon of the original KubeOne, and is not yet in a set. */
     static boolean isKubeOnes(HasMetadata object) {
         var labels = object.getMetadata().getLabels();
-        return labels != null && labels.containsKey(KUBEONE_LABEL);
+        return labels != null && labels.containsKey(KUBEONE_LABEL) && !labels.containsKey(MEMBER_LABEL);
     }
 
     public static boolean isAppliedByUs(HasMetadata object) {

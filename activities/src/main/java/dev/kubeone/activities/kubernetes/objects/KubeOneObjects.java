@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Prepares an addon object that the original KubeOne applied with kubectl for its first server-side apply. */
+/** Prepares an addon object that the original KubeOne applied for its first apply as a member of a set. */
 record KubeOneObjects(KubernetesClient client) {
     /** The kinds that are searched for obsolete objects, in addition to those that an addon still has. */
     static final Set<String> USUAL_KINDS = Set.of(
@@ -42,7 +42,7 @@ record KubeOneObjects(KubernetesClient client) {
     void takeOver(HasMetadata live, HasMetadata wanted) {
         if (mustRecreate(live, wanted)) {
             AnyName.resource(client, live).delete();
-        } else if (isUntouched(live)) {
+        } else if (belongsToKubectl(live)) {
             takeOverFields(live);
         }
     }
@@ -59,17 +59,20 @@ record KubeOneObjects(KubernetesClient client) {
                 .at("/spec/selector");
     }
 
-    static boolean isAppliedWithKubectl(HasMetadata live) {
-        return live.getMetadata().getManagedFields().stream().anyMatch(KubeOneObjects::isKubectls);
+    /** KubeOne applies with kubectl, and from 1.15 on the server, with the same field manager as ours. */
+    static boolean isUntouched(HasMetadata live) {
+        return ApplySet.isKubeOnes(live)
+                && live.getMetadata().getManagedFields().stream()
+                        .anyMatch(entry -> isKubectls(entry) || isApplied(entry));
     }
 
-    static boolean isUntouched(HasMetadata live) {
-        var entries = live.getMetadata().getManagedFields();
-        return ApplySet.isKubeOnes(live)
-                && isAppliedWithKubectl(live)
-                && entries.stream()
-                        .noneMatch(entry ->
-                                ApiNames.MANAGER.equals(entry.getManager()) && APPLY.equals(entry.getOperation()));
+    static boolean belongsToKubectl(HasMetadata live) {
+        return isUntouched(live)
+                && live.getMetadata().getManagedFields().stream().noneMatch(KubeOneObjects::isApplied);
+    }
+
+    private static boolean isApplied(ManagedFieldsEntry entry) {
+        return ApiNames.MANAGER.equals(entry.getManager()) && APPLY.equals(entry.getOperation());
     }
 
     /**

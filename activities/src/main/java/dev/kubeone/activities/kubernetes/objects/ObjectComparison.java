@@ -85,7 +85,7 @@ public final class ObjectComparison {
             var refused = Refusal.of(client, wanted, true, e).orElseThrow(() -> e);
             found.add(Difference.because(title(wanted) + " cannot be updated: " + refused.reason()));
             // Until a run has taken over kubectl's fields, the dry run mixes them with the new ones.
-            refusal = refused.immutable() || !KubeOneObjects.isUntouched(is) ? refused : null;
+            refusal = refused.immutable() || !KubeOneObjects.belongsToKubectl(is) ? refused : null;
         }
         return found();
     }

@@ -10,7 +10,7 @@ public enum Loss {
     settings,
     /** Local volumes on a host that is removed. */
     volumes,
-    /** A component that is newer in the cluster than the one that the run deploys. */
+    /** A component that is newer in the cluster than the one that the run deploys, or too old for a direct upgrade. */
     versions,
     /** What a later manifest has added, when an earlier one is applied again. */
     changes,

@@ -1,5 +1,6 @@
 package dev.kubeone.steps.losses;
 
+import dev.kubeone.catalog.components.Component;
 import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.manifest.ImageNames;
 import dev.kubeone.model.plan.Blocker;
@@ -11,19 +12,14 @@ import dev.kubeone.steps.runtime.ContainerdVersion;
 import dev.kubeone.steps.step.ImageVersions;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Blocks a run that would replace a component of an adopted cluster with an older version.
+ * Blocks a run that would replace a component of an adopted cluster with an older version, or skip a release of Cilium.
  *
  * @param deploys whether the run changes components; otherwise the guard only warns
  */
 public record NewerComponents(boolean deploys) implements Guard {
-    /** The sidecars of storage drivers have versions of their own in each driver. */
-    private static final Pattern SIDECARS =
-            Pattern.compile("csi-(attacher|provisioner|resizer|snapshotter|node-driver-registrar)|livenessprobe");
-
     @Override
     public List<Blocker> blockers(ClusterView view) {
         return blocks(view)
@@ -54,17 +50,28 @@ public record NewerComponents(boolean deploys) implements Guard {
                         .filter(component -> view.components().stream()
                                 .anyMatch(set -> !set.own() && set.name().equals(component.name())))
                         .flatMap(component -> component.images(view.version(), "").values().stream()
-                                .filter(wanted -> !SIDECARS.matcher(ImageNames.name(wanted))
-                                        .matches())
-                                .flatMap(wanted -> running.stream()
-                                        .filter(image -> ImageNames.name(image).equals(ImageNames.name(wanted))
-                                                && ImageVersions.isNewer(image, wanted))
-                                        .map(image -> new Problem(
-                                                component.name() + " would be downgraded from " + image + " to "
-                                                        + wanted,
-                                                "keep it with an addon named " + component.kubeone()
-                                                        + ", or use a newer release of this tool")))
+                                .flatMap(wanted -> replacing(component, wanted, running).stream())
                                 .limit(1));
+    }
+
+    /** Several workloads can run images of one name, such as the sidecars of storage drivers. The oldest counts. */
+    private static Optional<Problem> replacing(Component component, String wanted, List<String> running) {
+        var name = ImageNames.name(wanted);
+        var images = running.stream()
+                .filter(image -> ImageNames.name(image).equals(name))
+                .toList();
+        var addon = "an addon named " + component.kubeone();
+        if (!images.isEmpty() && images.stream().allMatch(image -> ImageVersions.isNewer(image, wanted))) {
+            return Optional.of(new Problem(
+                    component.name() + " would be downgraded from " + images.get(0) + " to " + wanted,
+                    "keep it with " + addon + ", or use a newer release of this tool"));
+        }
+        return images.stream()
+                .filter(image -> name.equals("cilium") && ImageVersions.skipsMinor(image, wanted))
+                .findFirst()
+                .map(image -> new Problem(
+                        "Cilium does not support skipping a minor release, as from " + image + " to " + wanted,
+                        "first upgrade it one release at a time, with KubeOne or " + addon));
     }
 
     /** A version in the manifest is the user's decision. */

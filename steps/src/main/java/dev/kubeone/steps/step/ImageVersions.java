@@ -18,6 +18,13 @@ public final class ImageVersions {
         return Arrays.compare(one, 0, common, two, 0, common) > 0;
     }
 
+    /** False if a tag is not a version. */
+    public static boolean skipsMinor(String from, String to) {
+        var one = numbers(from);
+        var two = numbers(to);
+        return one.length > 1 && two.length > 1 && one[0] == two[0] && two[1] > one[1] + 1;
+    }
+
     private static int[] numbers(String image) {
         var tag = TAG.matcher(image);
         return tag.matches()

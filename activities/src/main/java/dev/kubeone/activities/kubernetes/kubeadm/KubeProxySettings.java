@@ -55,6 +55,7 @@ record KubeProxySettings(KubernetesClient client) {
             return false;
         }
         var tree = read(text);
+        var previous = mode(tree);
         var changed = !differences(tree, tree(wanted)).isEmpty();
         for (var field : removed) {
             var pointer = JsonPointer.compile(field);
@@ -63,11 +64,19 @@ record KubeProxySettings(KubernetesClient client) {
         }
         if (changed) {
             merge(tree, tree(wanted));
+            if (!mode(tree).equals(previous)) {
+                new CanalDataPlane(client).keep(previous, mode(tree));
+            }
             var merged = client.getKubernetesSerialization().asYaml(tree);
             client.resource(map)
                     .edit(is -> new ConfigMapBuilder(is).addToData(KEY, merged).build());
         }
         return changed;
+    }
+
+    private static String mode(ObjectNode configuration) {
+        var mode = configuration.path("mode").asText("");
+        return mode.isEmpty() ? "iptables" : mode;
     }
 
     private boolean bringOnce(Map<String, Object> wanted, List<String> removed) {

@@ -75,6 +75,19 @@ class Fabric8KubeadmAddonsIT {
                 - 10.96.0.10
             """;
 
+    private static final String FELIX = """
+            ---
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: felixconfigurations.crd.projectcalico.org}
+            spec:
+              group: crd.projectcalico.org
+              names: {kind: FelixConfiguration, plural: felixconfigurations}
+              scope: Cluster
+              versions:
+                - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+            """;
+
     @TempDir
     private static Path folder;
 
@@ -175,6 +188,25 @@ class Fabric8KubeadmAddonsIT {
                         .toString())
                 .contains("NODE_NAME")
                 .doesNotContain("marker");
+    }
+
+    @Test
+    void canalKeepsItsDataPlaneUnlessIpvsNeedsAnother() {
+        create(DEPLOYED.substring(DEPLOYED.indexOf("---")).replace("kube-proxy", "canal") + FELIX);
+        var felix = Awaitility.await("the new kind")
+                .ignoreExceptions()
+                .until(() -> client.resource("""
+                ---
+                {apiVersion: crd.projectcalico.org/v1, kind: FelixConfiguration, metadata: {name: default}, spec: {nftablesMode: Auto}}
+                """).create(), created -> true);
+        var plane = new CanalDataPlane(client);
+
+        plane.keep("nftables", "iptables");
+        plane.keep("iptables", "nftables");
+        assertThat(client.resource(felix).get().toString()).contains("nftablesMode=Enabled");
+
+        plane.keep("nftables", "ipvs");
+        assertThat(client.resource(felix).get().toString()).contains("nftablesMode=Disabled");
     }
 
     @Test

@@ -37,8 +37,10 @@ routes() {
 
 # grown_subnet: while flannel has another subnet than the manifest, reports what is in the way. Its own routes are not.
 grown_subnet() {
-  local content
-  if load /run/flannel/subnet.env && [[ $content =~ FLANNEL_NETWORK=([0-9./]+) && " $NETWORKS " != *" ${BASH_REMATCH[1]} "* ]]; then
+  local content process
+  # Canal keeps this file inside its container.
+  process=$(pgrep -xo flanneld) || return 0
+  if load "/proc/$process/root/run/flannel/subnet.env" && [[ $content =~ FLANNEL_NETWORK=([0-9./]+) && " $NETWORKS " != *" ${BASH_REMATCH[1]} "* ]]; then
     NETWORKS=${NETWORKS%% *} routes "${BASH_REMATCH[1]}"
     neighbours
   fi

@@ -28,6 +28,18 @@ class NetworkCheckTest {
     }
 
     @Test
+    void aNodeReportsTheRoutesThatALargerSubnetWouldCover(@TempDir Path container) {
+        new ScratchHost(container).file("/root/run/flannel/subnet.env", "FLANNEL_NETWORK=10.244.0.0/17\n");
+
+        var facts = host.node()
+                .command("pgrep", "echo .." + container)
+                .command("ip", "case $* in *'root 10.244.0.0/16') echo '10.244.200.0/24 dev wg0' ;; esac")
+                .observe(NETWORK);
+
+        assertThat(facts.routes()).containsExactly(new NetworkCheck.Route("10.244.200.0/24", "wg0"));
+    }
+
+    @Test
     void aBridgeOutsideThePodCidrIsFound() {
         assertThat(node("echo '{\"podCIDR\": \"10.244.5.0/24\"}'").wrongRange())
                 .contains(new NetworkCheck.Range("10.244.1.1/24", "10.244.5.0/24"));

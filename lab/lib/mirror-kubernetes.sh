@@ -8,6 +8,7 @@ set -euo pipefail
 # The go.mod of k8s.io/kubernetes replaces its staging modules with local paths. They are published as v0.<minor>.<patch>.
 kubernetes_module() { # <version>
   local version=$1 source
+  go mod download "k8s.io/kubernetes@$version" # with -json, its error would not reach the log
   source=$(go mod download -json "k8s.io/kubernetes@$version" | sed -nE 's/^\t"Dir": "(.*)",?$/\1/p')
   {
     echo "module lab"

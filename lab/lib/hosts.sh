@@ -11,8 +11,7 @@
 #          LAB_BALANCER_RISE: successful health checks, one per second, before a backend is used (default 1);
 #          LAB_CLOUD_CHECK: "INTERVAL TIMEOUT FAILURES SUCCESSES" for a load balancer that behaves like a cloud's;
 #          LAB_SEED: a directory with user-data and meta-data for cloud-init;
-#          LAB_NAMES=0: do not resolve public names to the lab's mirror; LAB_DNS: a name server;
-#          LAB_IPV6=1: give the host at .N the address fd00:1ab::N too
+#          LAB_NAMES=0: do not resolve public names to the lab's mirror; LAB_DNS: a name server; LAB_IPV6=1: add the address fd00:1ab::N
 # Effect:  creates containers with the label lab. Sets two conntrack limits on this machine, because
 #          kube-proxy cannot set them inside a host.
 set -euo pipefail
@@ -79,11 +78,10 @@ create_host() { # NAME ADDRESS ROLE SYSTEM
     flags+=(-v "$LAB_SEED:/var/lib/cloud/seed/nocloud:ro")
     its_image=$cloud_image
   fi
-  if [[ -n ${LAB_DNS:-} ]]; then flags+=(-e "LAB_DNS=$LAB_DNS"); fi
   if [[ ${LAB_IPV6:-} == 1 ]]; then flags+=(-e "LAB_IPV6=$(ipv6_of "$2")"); fi
   for capability in "${capabilities[@]}"; do flags+=(--cap-add "$capability"); done
   docker run -d --name "$1" --hostname "$1" --label lab=host --label "lab.prefix=$prefix" --label "lab.role=$3" \
-    --network "$network" --ip "$2" "${flags[@]}" \
+    --network "$network" --ip "$2" -e "LAB_DNS=${LAB_DNS:-}" "${flags[@]}" \
     --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined \
     --device-cgroup-rule='a *:* rwm' --device /dev/kmsg --device /dev/fuse \
     --restart on-failure --stop-timeout 60 \

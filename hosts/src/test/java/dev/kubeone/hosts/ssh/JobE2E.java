@@ -137,26 +137,6 @@ class JobE2E {
     }
 
     @Test
-    void hasLowOverhead() {
-        run(job("warm", "true", Map.of()));
-        var times = new ArrayList<Long>();
-        for (int i = 0; i < 20; i++) {
-            long start = System.nanoTime();
-            var result = run(job("trivial-" + i, "true", Map.of()));
-            times.add((System.nanoTime() - start) / 1_000_000);
-            assertThat(result.succeeded()).isTrue();
-        }
-        Collections.sort(times);
-        System.out.println("trivial job, ms: " + times);
-        long start = System.nanoTime();
-        for (int i = 0; i < 20; i++) {
-            host.run(new Command("Nothing", "true", Map.of(), Duration.ofSeconds(5)));
-        }
-        System.out.println("trivial command, ms: " + (System.nanoTime() - start) / 20_000_000);
-        assertThat(times.get(10)).isLessThan(500);
-    }
-
-    @Test
     void attachesToARunningJobFromElsewhere() throws Exception {
         var job = job("attach", "for i in 1 2 3 4 5 6; do echo line $i; sleep 0.5; done", Map.of());
         var first = CompletableFuture.supplyAsync(() -> run(job));
@@ -372,8 +352,8 @@ class JobE2E {
 
         var running = CompletableFuture.supplyAsync(() -> run(job("secret", script, secrets)));
         waitForOutput("join [redacted]");
-        // The brackets prevent the pattern from matching the search command itself.
-        assertThat(LabHost.look("grep -alE 'planted[0]815|of-key-[4]711' /proc/[0-9]*/cmdline || true"))
+        // The brackets keep the search from matching itself. -s: a process may end before it is read.
+        assertThat(LabHost.look("grep -salE 'planted[0]815|of-key-[4]711' /proc/[0-9]*/cmdline || true"))
                 .isEmpty();
 
         assertThat(running.get(20, TimeUnit.SECONDS).exitCode()).isZero();

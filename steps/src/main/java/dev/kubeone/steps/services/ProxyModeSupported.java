@@ -61,14 +61,22 @@ final class ProxyModeSupported implements Guard {
 
     @Override
     public List<String> warnings(ClusterView view) {
-        var to = view.manifest().clusterNetwork().kubeProxy().mode();
+        var network = view.manifest().clusterNetwork();
+        var to = network.kubeProxy().mode();
         return view.servingHosts().stream()
                 .flatMap(host -> SwitchKubeProxy.previousMode(view, host).stream())
                 .distinct()
                 .map(from -> "kube-proxy changes from " + from + " to " + to + " mode, in which " + ENTERING.get(to)
                         + (from.equals("ipvs")
                                 ? "; open connections to Services are closed, and the IPVS scheduler does not apply"
-                                : ""))
+                                : "")
+                        + (network.cni().canal() == null ? "" : "; " + effectOnCanal(to)))
                 .toList();
+    }
+
+    private static String effectOnCanal(String mode) {
+        return mode.equals("ipvs")
+                ? "Canal must use its iptables data plane, and if it uses nftables now, NetworkPolicies lapse on each node for a moment"
+                : "Canal keeps its data plane, which is recorded as nftablesMode in the FelixConfiguration default";
     }
 }

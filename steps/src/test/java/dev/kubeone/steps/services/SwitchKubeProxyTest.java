@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kubeone.model.facts.CheckFact;
 import dev.kubeone.model.fields.Defaults;
+import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.KubeProxy;
 import dev.kubeone.model.plan.Blocker;
 import dev.kubeone.model.plan.RunKind;
@@ -35,6 +36,20 @@ class SwitchKubeProxyTest {
         assertThat(plan.stages()).allMatch(stage -> stage.lanes().size() == 1);
         assertThat(plan.warnings())
                 .anyMatch(text -> text.contains("from iptables to nftables") && text.contains("127.0.0.1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"iptables, nftables, Canal keeps its data plane", "nftables, ipvs, NetworkPolicies lapse"})
+    void thePlanNamesTheEffectOnCanal(String from, String to, String effect) {
+        select(to);
+        cluster.add("w-1", mode(from));
+
+        use(new Cni(new Cni.Canal(1450), null, null, null, null));
+        assertThat(cluster.plan(RunKind.APPLY).warnings()).anyMatch(text -> text.contains(effect));
+        use(Cni.ofExternal());
+        assertThat(cluster.plan(RunKind.APPLY).warnings())
+                .anyMatch(text -> text.contains("kube-proxy changes"))
+                .noneMatch(text -> text.contains("Canal"));
     }
 
     @Test
@@ -94,6 +109,12 @@ class SwitchKubeProxyTest {
 
     private static CheckFact mode(String mode) {
         return CheckFact.of("services.proxyMode", mode);
+    }
+
+    private void use(Cni cni) {
+        cluster.manifest = cluster.manifest.toBuilder()
+                .clusterNetwork(cluster.manifest.clusterNetwork().with(cni))
+                .build();
     }
 
     private void select(String mode) {

@@ -18,7 +18,8 @@ public final class MirrorReleases {
         try (var directories = Files.list(DIRECTORY)) {
             return directories
                     .map(directory -> directory.getFileName().toString().substring(1))
-                    .filter(version -> Files.isExecutable(binary(version, "kubeadm")))
+                    // The mirror writes this file last.
+                    .filter(version -> Files.exists(binary(version, "kube-proxy.sha256")))
                     .filter(version -> version.compareTo("1.33") > 0)
                     .sorted()
                     .toList();

@@ -37,6 +37,8 @@ class SmallHeapTest {
     public static void main(String[] args) {
         int answered = 0;
         for (Target target : Target.values()) {
+            // The limits are those of an input, so they exclude class loading.
+            target.answers(items(1).getBytes(StandardCharsets.UTF_8));
             for (String input : hostile()) {
                 target.reads(input.getBytes(StandardCharsets.UTF_8));
                 answered++;

@@ -10,11 +10,11 @@ public final class TerraformFile {
     /** Represents the absence of Terraform output. */
     public static final TerraformFile NONE = new TerraformFile("", new byte[0]);
 
-    /** Supplies a name and a host, for commands that need neither and may run before Terraform has. */
+    /** Supplies a name, and a host if the manifest has none, for commands that may run before Terraform has. */
     public static final TerraformFile PLACEHOLDER =
             new TerraformFile("placeholder hosts", """
             {"kubeone_hosts": {"value": {"control_plane":
-                {"cluster_name": "example", "public_address": ["host.invalid"], "ssh_user": "root"}}}}
+                {"cluster_name": "example", "public_address": ["host.invalid"], "ipv6_addresses": [["100::1"]], "ssh_user": "root"}}}}
             """.getBytes(StandardCharsets.UTF_8));
 
     private final String name;

@@ -119,12 +119,15 @@ public final class TerraformMerge {
     }
 
     private void replaceHosts(List<Node> hosts, Node group) {
-        Trees.get(root, CONTROL_PLANE_HOSTS)
-                .filter(own -> !Trees.items(own).isEmpty() && !file.equals(TerraformFile.PLACEHOLDER))
-                .ifPresent(own -> diagnostics.warning(
-                        YamlPath.of(CONTROL_PLANE_HOSTS),
-                        own,
-                        "is overridden by the control plane hosts in the Terraform output"));
+        Optional<Node> own = Trees.get(root, CONTROL_PLANE_HOSTS)
+                .filter(list -> !Trees.items(list).isEmpty());
+        if (own.isPresent() && file.equals(TerraformFile.PLACEHOLDER)) {
+            return;
+        }
+        own.ifPresent(list -> diagnostics.warning(
+                YamlPath.of(CONTROL_PLANE_HOSTS),
+                list,
+                "is overridden by the control plane hosts in the Terraform output"));
         put(Trees.list(hosts, group.getStartMark()), "controlPlane", "hosts");
     }
 

@@ -51,7 +51,7 @@ final class LoseImages extends Scenario {
         hosts.lab("reboot", host);
         Awaitility.await("the pods after the reboot")
                 .atMost(Duration.ofMinutes(3))
-                .until(() -> hosts.soon(host, "pgrep -fx 'sleep 86400'"));
+                .until(() -> hosts.soon(host, "pgrep -fx 'httpd -f -h /etc'"));
         kubectl("wait --for=condition=Ready pods -A --timeout=180s --field-selector spec.nodeName=" + host);
         assertThat(hosts.onHost(host, PUSHED)).isEqualTo(pushed);
         lab.startWorker();

@@ -34,7 +34,7 @@ on() { # GROUP
   refuse --dport "$http_port"
   refuse --dport "$registry_port"
   # The worker's Temporal server and tunnels, and the subnets of pods and Services, which serve.sh keeps inside the lab.
-  for inside in 127.0.0.0/8 10.96.0.0/12 10.244.0.0/16; do iptables -w -A "$chain" -d "$inside" -j RETURN; done
+  for inside in 127.0.0.0/8 "${cluster_subnets[@]}"; do iptables -w -A "$chain" -d "$inside" -j RETURN; done
   # The cluster's DNS servers probe the hosts' name server, which does not exist.
   iptables -w -A "$chain" -p tcp --dport 53 -j DROP
   refuse --syn

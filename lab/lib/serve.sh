@@ -87,20 +87,20 @@ front_config() {
   printf 'backend cloud\n  server cloud %s.1:%s\n' "$subnet_prefix" "$cloud_port"
 }
 
-# The default Service and pod subnets. Traffic that a host sends there before kube-proxy has installed its rules must not leave
-# the lab: a gateway that accepts connections to any address would keep an API server's connection to an aggregated API open
+# Traffic that a host sends to the cluster's subnets before it has rules and routes for them must not leave the lab: a gateway that
+# accepts connections to any address would pose as a pod, or keep an API server's connection to an aggregated API open
 # indefinitely. The link-local range has the metadata service of the cloud in which this machine may run.
-cluster_ranges=(10.96.0.0/12 10.244.0.0/16 169.254.0.0/16)
-
 cluster_traffic() { # keep or free
-  local range rule
-  for range in "${cluster_ranges[@]}"; do
-    rule=(DOCKER-USER -i "br-$network" ! -o "br-$network" -p tcp -d "$range" -j REJECT --reject-with tcp-reset)
-    if [[ $1 == free ]]; then
-      iptables -w -D "${rule[@]}" 2>/dev/null || true
-    elif ! iptables -w -C "${rule[@]}" 2>/dev/null; then
-      iptables -w -I "${rule[@]}"
-    fi
+  local range verdict rule
+  for range in "${cluster_subnets[@]}" 169.254.0.0/16; do
+    for verdict in '-p tcp -j REJECT --reject-with tcp-reset' '! -p tcp -j DROP'; do
+      read -ra rule <<<"DOCKER-USER -i br-$network ! -o br-$network -d $range $verdict"
+      if [[ $1 == free ]]; then
+        iptables -w -D "${rule[@]}" 2>/dev/null || true
+      elif ! iptables -w -C "${rule[@]}" 2>/dev/null; then
+        iptables -w -I "${rule[@]}"
+      fi
+    done
   done
 }
 

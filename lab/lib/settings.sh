@@ -23,6 +23,8 @@ registry_port=${LAB_REGISTRY_PORT:-5000}
 cloud_port=${LAB_CLOUD_PORT:-8890}
 key=$cache/ssh/id_ed25519
 state=$cache/run
+# The default subnet of Services, and the one to which a test grows the default subnet of pods.
+cluster_subnets=(10.96.0.0/12 10.240.0.0/13)
 suite=bookworm
 default_versions=(v1.33.4 v1.34.3)
 # The nightly chains use the README's release and the newest one.

@@ -70,6 +70,7 @@ final class ChangeNetwork extends Scenario {
 
     /** Ranges are assigned from the lowest address, so a subnet that grows downward has its next node in the new part. */
     private void growSubnet() {
+        // lab/lib/settings.sh must list it, or traffic to a new node's pods leaves the lab.
         cluster.change("clusterNetwork: {podSubnet: 10.240.0.0/13}");
         hosts.onHost(hosts.worker(1), "ip route add 10.241.7.0/24 dev eth0");
         assertThat(shown(BLOCKED, "plan")).contains("route to 10.241.7.0/24", "GrownSubnetFree");

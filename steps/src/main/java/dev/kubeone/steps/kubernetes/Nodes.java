@@ -24,7 +24,7 @@ public interface Nodes {
             String node, Map<String, String> labels, Map<String, String> annotations, @Nullable List<Taint> taints);
 
     /**
-     * Deletes a Node object.
+     * Deletes a Node object and its DaemonSet pods. No drain removes those, and Services would send them requests until Kubernetes collects them.
      *
      * @return whether it existed
      */

@@ -29,9 +29,18 @@ public record Fabric8Nodes(ApiCalls api) implements Nodes {
 
     @Override
     public boolean remove(String node) {
-        return api.call(
-                "remove node " + node,
-                client -> !client.nodes().withName(node).delete().isEmpty());
+        return api.call("remove node " + node, client -> {
+            var existed = !client.nodes().withName(node).delete().isEmpty();
+            var pods = client.pods()
+                    .inAnyNamespace()
+                    .withField("spec.nodeName", node)
+                    .list();
+            pods.getItems().stream()
+                    .filter(pod -> pod.getMetadata().getOwnerReferences().stream()
+                            .anyMatch(owner -> owner.getKind().equals("DaemonSet")))
+                    .forEach(pod -> client.resource(pod).withGracePeriod(0).delete());
+            return existed;
+        });
     }
 
     @Override

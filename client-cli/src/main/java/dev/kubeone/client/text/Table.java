@@ -22,24 +22,22 @@ public final class Table {
 
     /** Returns the header and the rows, without trailing spaces. */
     public List<String> lines() {
-        return rows.stream().map(this::line).toList();
+        var widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
+        for (var row : rows) {
+            for (var column = 0; column < row.size(); column++) {
+                widths[column] = Math.max(widths[column], length(row.get(column)));
+            }
+        }
+        return rows.stream().map(row -> line(row, widths)).toList();
     }
 
-    private String line(List<String> row) {
+    private static String line(List<String> row, int[] widths) {
         var text = new StringBuilder();
         for (var column = 0; column < row.size(); column++) {
             var cell = row.get(column);
-            text.append(cell).append(" ".repeat(width(column) - length(cell) + 2));
+            text.append(cell).append(" ".repeat(widths[column] - length(cell) + 2));
         }
         return text.toString().stripTrailing();
-    }
-
-    private int width(int column) {
-        return rows.stream()
-                .filter(row -> row.size() > column)
-                .mapToInt(row -> length(row.get(column)))
-                .max()
-                .orElse(0);
     }
 
     private static int length(String cell) {

@@ -7,6 +7,8 @@ import dev.kubeone.client.console.ConsoleContext;
 import dev.kubeone.client.local.LocalMode;
 import dev.kubeone.client.local.LocalRetention;
 import dev.kubeone.client.local.ServerDiscovery;
+import dev.kubeone.client.run.RunCatalogue;
+import dev.kubeone.client.run.RunDescription;
 import dev.kubeone.client.run.Runs;
 import dev.kubeone.client.server.Purpose;
 import dev.kubeone.manifests.loading.ManifestSource;
@@ -14,6 +16,7 @@ import dev.kubeone.model.messages.FileBundle;
 import dev.kubeone.model.messages.RunOptions;
 import dev.kubeone.model.messages.RunRequest;
 import dev.kubeone.testing.DevServer;
+import dev.kubeone.workflows.contract.Names;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
@@ -172,6 +175,68 @@ final class LocalModeIT {
 
             assertThat(awaitClosed(client, 3)).containsExactly("cluster/prod", "cluster/prod", "cluster/test");
         }
+    }
+
+    @Test
+    void runsThatHaveNotExpiredCountAmongTheNewest() {
+        try (var server = LocalMode.of(console()).open(Purpose.LOOK)) {
+            var client = server.client();
+            addRuns(client, "prod", server.taskQueue(), 3);
+            var between = Instant.now();
+            addRuns(client, "prod", server.taskQueue(), 2);
+            awaitClosed(client, 5);
+
+            assertThat(new LocalRetention(90, 3).prune(client, between.plus(Duration.ofDays(90))))
+                    .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void listsFindEveryClusterBehindManyRunsOfOthers() {
+        try (var server = LocalMode.of(console()).open(Purpose.LOOK)) {
+            var client = server.client();
+            addRuns(client, "o'ld", server.taskQueue(), 1);
+            addRuns(client, "prod", server.taskQueue(), 1);
+            addRuns(client, "prod", Names.SIMULATED_TASK_QUEUE, 30);
+            var newest = addRuns(client, "busy", server.taskQueue(), 30);
+            awaitClosed(client, 62);
+
+            var clusters = new RunCatalogue(server).clusters();
+
+            assertThat(clusters).extracting(RunDescription::cluster).containsExactly("busy", "o'ld", "prod");
+            assertThat(clusters.get(0).runId()).isEqualTo(newest);
+        }
+        assertThat(history()).hasSize(20);
+        assertThat(out()).contains("To list older runs, run: kubeone-client history busy --limit 0");
+        assertThat(history("--limit", "3")).hasSize(3);
+        assertThat(history("--limit", "0")).hasSize(30).doesNotHaveDuplicates();
+        assertThat(out()).doesNotContain("older runs");
+        assertThat(run("history", "busy", "--limit", "-1")).isEqualTo(2);
+        assertThat(err()).contains("--limit must be 0 or more");
+    }
+
+    /** Returns the rows of the table of runs. */
+    private List<String> history(String... flags) {
+        forget();
+        assertThat(run(Stream.concat(Stream.of("history", "busy"), Stream.of(flags))
+                        .toArray(String[]::new)))
+                .isZero();
+        return out().lines().filter(line -> line.contains("  terminated  ")).toList();
+    }
+
+    /** Returns the ID of the last one. */
+    private static String addRuns(WorkflowClient client, String cluster, String queue, int count) {
+        var options = WorkflowOptions.newBuilder()
+                .setWorkflowId("cluster/" + cluster)
+                .setTaskQueue(queue)
+                .build();
+        var last = "";
+        for (var n = 0; n < count; n++) {
+            var stub = client.newUntypedWorkflowStub("ReconcileWorkflow", options);
+            last = stub.start().getRunId();
+            stub.terminate("it has ended");
+        }
+        return last;
     }
 
     /** Uses a database created by Temporal CLI 1.5.1, with an open run and a schedule. */

@@ -2,18 +2,17 @@ package dev.kubeone.client.local;
 
 import com.google.protobuf.Duration;
 import dev.kubeone.workflows.contract.Names;
+import dev.kubeone.workflows.history.RunListing;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.namespace.v1.NamespaceConfig;
 import io.temporal.api.workflowservice.v1.DeleteWorkflowExecutionRequest;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.api.workflowservice.v1.UpdateNamespaceRequest;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowExecutionMetadata;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The retention policy for finished runs on the local server. Temporal supports only time-based retention, but the
@@ -26,6 +25,8 @@ import java.util.stream.Stream;
 public record LocalRetention(int days, int runs) {
     /** The documented default. */
     static final LocalRetention USUAL = new LocalRetention(90, 1000);
+
+    private static final String CLOSED = "ExecutionStatus != 'Running'";
 
     private static final long FOR_GOOD_SECONDS =
             java.time.Duration.ofDays(36_500).toSeconds();
@@ -58,24 +59,23 @@ public record LocalRetention(int days, int runs) {
     /** Deletes expired runs that are not among the newest of their cluster and returns the number deleted. */
     public int prune(WorkflowClient client, Instant now) {
         var oldest = now.minus(days, ChronoUnit.DAYS);
-        var seen = new HashMap<String, Integer>();
-        var old = closed(client)
-                .filter(run -> !amongTheNewest(run, seen))
-                .filter(run -> run.getCloseTime().isBefore(oldest))
+        var newer = new HashMap<String, Long>();
+        var old = RunListing.of(client, CLOSED + " AND CloseTime < '" + oldest + "'")
+                .filter(run -> !amongTheNewest(client, run.getExecution().getWorkflowId(), oldest, newer))
                 .limit(AT_ONCE)
                 .toList();
         old.forEach(run -> delete(client, run.getExecution()));
         return old.size();
     }
 
-    private boolean amongTheNewest(WorkflowExecutionMetadata run, Map<String, Integer> seen) {
-        var id = run.getExecution().getWorkflowId();
-        return id.startsWith(Names.clusterWorkflow("")) && seen.merge(id, 1, Integer::sum) <= runs;
-    }
-
-    /** Lists closed runs, newest first. */
-    private static Stream<WorkflowExecutionMetadata> closed(WorkflowClient client) {
-        return client.listExecutions("ExecutionStatus != 'Running'");
+    /** @param newer for each cluster, the number of its runs so far. Those that have not expired are only counted. */
+    private boolean amongTheNewest(WorkflowClient client, String id, Instant oldest, Map<String, Long> newer) {
+        if (!id.startsWith(Names.clusterWorkflow(""))) {
+            return false;
+        }
+        var unexpired = CLOSED + " AND WorkflowId = " + RunListing.quoted(id) + " AND CloseTime >= '" + oldest + "'";
+        newer.computeIfAbsent(id, any -> client.countWorkflows(unexpired).getCount());
+        return newer.merge(id, 1L, Long::sum) <= runs;
     }
 
     private static void delete(WorkflowClient client, WorkflowExecution run) {

@@ -13,6 +13,7 @@ import dev.kubeone.workflows.contract.Names;
 import dev.kubeone.workflows.contract.RunAttributes;
 import dev.kubeone.workflows.contract.RunSummary;
 import dev.kubeone.workflows.contract.StartCommand;
+import dev.kubeone.workflows.history.RunListing;
 import dev.kubeone.workflows.lock.RunExclusion;
 import dev.kubeone.workflows.trust.WorkflowTypes;
 import io.grpc.StatusRuntimeException;
@@ -109,11 +110,11 @@ public record Runs(Server server, StartCommand command) {
         }
         try {
             return new RunCatalogue(server)
-                    .runsOf(cluster).stream()
-                            .filter(run -> !run.state().open())
-                            .limit(MOST_EARLIER)
-                            .flatMap(run -> run(run.reference()).result().stream())
-                            .toList();
+                    .runsOf(cluster)
+                    .filter(run -> !run.state().open())
+                    .limit(MOST_EARLIER)
+                    .flatMap(run -> run(run.reference()).result().stream())
+                    .toList();
         } catch (StatusRuntimeException unanswered) {
             return List.of();
         }
@@ -145,7 +146,7 @@ public record Runs(Server server, StartCommand command) {
             return runId;
         }
         var listed = server.complete()
-                ? server.client().listExecutions("WorkflowId = '" + Names.clusterWorkflow(cluster) + "'")
+                ? RunListing.of(server.client(), RunListing.ofCluster(cluster))
                 : Stream.<WorkflowExecutionMetadata>empty();
         return Stream.concat(describeLatest(cluster).stream(), listed)
                 .map(run -> run.getExecution().getRunId())

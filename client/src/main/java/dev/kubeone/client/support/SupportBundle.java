@@ -36,6 +36,8 @@ public final class SupportBundle {
     /** Each host adds about 1 MB. */
     private static final int MOST_HOSTS = 20;
 
+    private static final int MOST_RUNS = 500;
+
     private static final Duration FINDINGS_WITHIN = Duration.ofMinutes(4);
 
     private final Server server;
@@ -57,7 +59,14 @@ public final class SupportBundle {
     public SupportFiles collect(String runId, List<HostConfig> hosts) {
         var parts = new LinkedHashMap<String, Supplier<SupportFiles>>();
         parts.put("run.json", () -> run(runId));
-        parts.put("runs.json", () -> BundleJson.file("runs.json", new RunCatalogue(server).runsOf(manifest.name())));
+        parts.put(
+                "runs.json",
+                () -> BundleJson.file(
+                        "runs.json",
+                        new RunCatalogue(server)
+                                .runsOf(manifest.name())
+                                .limit(MOST_RUNS)
+                                .toList()));
         parts.put("findings.json", this::findings);
         parts.put("health.json", this::health);
         parts.put("etcd.json", () -> BundleJson.file("etcd.json", new EtcdRequests(server, manifest).status()));

@@ -13,11 +13,13 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowExecutionMetadata;
 import io.temporal.client.WorkflowFailedException;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +33,8 @@ import java.util.Set;
 public record EarlierManifests(WorkflowClient client, String taskQueue) {
     /** Runs before the last successful one only have the SSH settings of hosts that have yet to be removed. */
     private static final int ENOUGH_RUNS = 20;
+
+    private static final String RECONCILE = Names.workflowType(RunKind.RECONCILE);
 
     private record Run(RunRequest request, RunStatus status) {
         boolean finished() {
@@ -67,18 +71,17 @@ public record EarlierManifests(WorkflowClient client, String taskQueue) {
     private List<Run> runs(String cluster, boolean openRun) {
         var runs = new ArrayList<Run>();
         try {
-            var listed = client.listExecutions(
-                            "WorkflowId = '" + Names.clusterWorkflow(cluster).replace("'", "\\'") + "'")
-                    .filter(run -> run.getTaskQueue().equals(taskQueue))
-                    .iterator();
+            var listed = listed(cluster, "");
             var inSeries = false;
             while ((runs.size() < ENOUGH_RUNS || runs.stream().noneMatch(Run::locatesCluster)) && listed.hasNext()) {
                 var next = listed.next();
-                var reconciles = next.getWorkflowType().equals(Names.workflowType(RunKind.RECONCILE));
-                if (!reconciles || !inSeries) {
-                    var run = read(next.getExecution(), openRun);
-                    run.ifPresent(runs::add);
-                    inSeries = reconciles && run.isPresent();
+                var run = read(next.getExecution(), openRun);
+                run.ifPresent(runs::add);
+                var wasInSeries = inSeries;
+                inSeries = run.isPresent() && next.getWorkflowType().equals(RECONCILE);
+                if (inSeries != wasInSeries) {
+                    var older = " AND StartTime < '" + next.getStartTime() + "'";
+                    listed = listed(cluster, inSeries ? older + " AND WorkflowType != '" + RECONCILE + "'" : older);
                 }
             }
         } catch (StatusRuntimeException failed) {
@@ -89,6 +92,11 @@ public record EarlierManifests(WorkflowClient client, String taskQueue) {
             }
         }
         return runs;
+    }
+
+    private Iterator<WorkflowExecutionMetadata> listed(String cluster, String more) {
+        var query = RunListing.ofCluster(cluster) + " AND TaskQueue = " + RunListing.quoted(taskQueue) + more;
+        return RunListing.of(client, query).iterator();
     }
 
     private Optional<Run> read(WorkflowExecution run, boolean openRun) {

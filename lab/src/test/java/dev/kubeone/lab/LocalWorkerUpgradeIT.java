@@ -7,6 +7,7 @@ import dev.kubeone.testing.NeedsLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -83,7 +84,7 @@ class LocalWorkerUpgradeIT {
             first.destroyForcibly();
 
             assertThat(apply.await(Duration.ofMinutes(4)).mustSucceed().output())
-                    .contains("The local worker is not running", "Starting a local worker");
+                    .contains("The local worker is not running; it was killed", "Starting a local worker");
         }
         assertThat(worker()).isNotEqualTo(first.pid());
     }
@@ -108,10 +109,14 @@ class LocalWorkerUpgradeIT {
                             .listExecutions("ExecutionStatus = 'Running'")
                             .findAny()
                             .isPresent());
+            Files.writeString(
+                    directory.resolve("kubeone/worker-simulated.log"),
+                    "Terminating due to java.lang.OutOfMemoryError: Java heap space\n",
+                    StandardOpenOption.APPEND);
             kill("/simulatedWorker/pid");
 
             assertThat(list.await(Duration.ofMinutes(4)).mustSucceed().output())
-                    .contains("The local worker is not running");
+                    .contains("The local worker is not running; it ran out of memory", "-Xmx2g");
         }
     }
 

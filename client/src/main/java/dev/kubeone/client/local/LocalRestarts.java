@@ -62,14 +62,16 @@ final class LocalRestarts {
     private void restart() {
         var dead = server.running().isEmpty() ? LocalServer.NAME : LocalWorker.NAME;
         var logs = "kubeone-client local logs" + (dead.equals(LocalServer.NAME) ? " server" : "");
+        var cause = dead.equals(LocalWorker.NAME) ? "; " + worker.whyExited() : "";
         if (++restarts > MOST) {
             throw FailureKind.HOST_UNREACHABLE.error(
                     "follow the run",
                     "",
-                    "the local " + dead + " has exited again after " + MOST + " restarts; the run stays open",
+                    "the local " + dead + " has exited again after " + MOST + " restarts" + cause
+                            + "; the run stays open",
                     "find the cause with " + logs + ", then run: kubeone-client local start");
         }
-        console.err().println("The local " + dead + " is not running. To see its log, run: " + logs);
+        console.err().println("The local " + dead + " is not running" + cause + ". To see its log, run: " + logs);
         try (var current = server.open(Purpose.LOOK)) {
             if (!current.address().equals(connection.address())) {
                 throw FailureKind.HOST_UNREACHABLE.error(

@@ -80,6 +80,16 @@ record LocalWorker(ConsoleContext console, LocalDirectories directories) {
         return !runs(HostKind.of(console)) && Launcher.worker(console).isPresent();
     }
 
+    /** The JVM's last line names an exhausted heap. A signal, also that of the kernel's OOM killer, leaves none. */
+    String whyExited() {
+        var last = LogTail.last(directories.log(name(HostKind.of(console))), 1).stream()
+                .findFirst()
+                .orElse("");
+        return last.contains("OutOfMemoryError")
+                ? "it ran out of memory (to allow more, set KUBEONE_WORKER_JAVA_OPTS=-Xmx2g)"
+                : "it was killed or has crashed, and its last log line is \"" + last + "\"";
+    }
+
     private boolean runs(HostKind kind) {
         return running(kind).isPresent();
     }

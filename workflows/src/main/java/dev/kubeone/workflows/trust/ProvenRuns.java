@@ -9,6 +9,7 @@ import io.temporal.client.WorkflowClient;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ final class ProvenRuns {
     private final ScheduleProofs schedules;
     private final LateSignatures late;
     private final Map<String, Verdict> verdicts = Recent.atMost(REMEMBERED);
+    private final Map<String, Object> locks = Recent.atMost(REMEMBERED);
 
     /** Few, because each has all its manifests. */
     private final Map<String, ProvenRollout> rollouts = Recent.atMost(8);
@@ -60,8 +62,7 @@ final class ProvenRuns {
      * @throws NotProvenException if no authorized key signed the run; logged once per run
      */
     String principal(String workflow, String run) {
-        var known = verdicts.get(run);
-        var verdict = known == null ? examine(workflow, run) : known;
+        var verdict = once(verdicts, run, () -> examine(workflow, run));
         var refusal = verdict.refusal();
         if (refusal == null) {
             return verdict.principal();
@@ -84,17 +85,14 @@ final class ProvenRuns {
     }
 
     private ProvenRollout verifiedRollout(String workflow, String run) {
-        var rollout = rollouts.get(run);
-        if (rollout == null) {
+        return once(rollouts, run, () -> {
             var start = original(workflow, run);
             var request = start.input(FleetRequest.class);
             RolloutProof.requireValid(request, workflow, start);
             var principal = signed(
                     workflow, run, start, WorkflowTypes.FLEET.roleOf(request), RolloutProof.reach(request, site));
-            rollout = new ProvenRollout(principal, new RolloutProof(request, proof(start)));
-            rollouts.put(run, rollout);
-        }
-        return rollout;
+            return new ProvenRollout(principal, new RolloutProof(request, proof(start)));
+        });
     }
 
     /** Returns a voucher that proves to workers who started the run, including after continue-as-new. */
@@ -107,15 +105,24 @@ final class ProvenRuns {
     }
 
     private Verdict examine(String workflow, String run) {
-        Verdict verdict;
         try {
-            verdict = new Verdict(proven(workflow, run), null);
+            return new Verdict(proven(workflow, run), null);
         } catch (NotProvenException refusal) {
             LOG.warn("refused: workflow {}, run {}: {}", workflow, run, refusal.getMessage());
-            verdict = new Verdict("", refusal);
+            return new Verdict("", refusal);
         }
-        verdicts.put(run, verdict);
-        return verdict;
+    }
+
+    /** Up to 50 activities of a run ask together, and an examination decodes the run's input, which can contain a whole plan. */
+    private <T> T once(Map<String, T> known, String run, Supplier<T> examination) {
+        synchronized (locks.computeIfAbsent(run, any -> new Object())) {
+            var result = known.get(run);
+            if (result == null) {
+                result = examination.get();
+                known.put(run, result);
+            }
+            return result;
+        }
     }
 
     private RunStart original(String workflow, String run) {

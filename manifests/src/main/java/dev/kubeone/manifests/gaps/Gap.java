@@ -5,11 +5,10 @@ package dev.kubeone.manifests.gaps;
  *
  * @param path the path pattern, such as {@code features.eventRateLimit}
  * @param effect the effect on a plan that uses the field
- * @param defaultHappens whether the actual behavior matches the field's default
  * @param reason why it is not implemented
  * @param instead the actual behavior, or a workaround
  */
-public record Gap(String path, Effect effect, boolean defaultHappens, String reason, String instead) {
+public record Gap(String path, Effect effect, String reason, String instead) {
 
     /** The effect of a gap on a plan. */
     public enum Effect {

@@ -1,20 +1,11 @@
 package dev.kubeone.manifests.gaps;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.catalog.resources.Resource;
-import dev.kubeone.manifests.fields.ClusterDefaults;
-import dev.kubeone.manifests.fields.ClusterFields;
-import dev.kubeone.model.fields.Defaults;
-import dev.kubeone.model.json.Json;
-import dev.kubeone.model.manifest.CloudProvider;
-import dev.kubeone.model.manifest.Cni;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /** Lists the unimplemented manifest fields and finds those that a manifest uses. */
 public final class Gaps {
@@ -31,62 +22,27 @@ public final class Gaps {
         return all().stream().anyMatch(gap -> gap.covers(pattern));
     }
 
-    /** Returns the gaps whose fields the manifest sets to non-default values. */
+    /** Returns the gaps whose fields the manifest sets. No such field has a default. */
     public static List<Gap> askedBy(KubeOneCluster cluster) {
-        JsonNode tree = Json.MAPPER.valueToTree(cluster);
-        return all().stream()
-                .filter(gap -> asks(values(tree, gap.path()), gap.path()))
-                .toList();
-    }
-
-    /**
-     * Returns the gaps whose fields the file explicitly sets to their defaults. The parsed manifest does not show this.
-     *
-     * @param written whether a path pattern is present in the file
-     */
-    public static List<Gap> askedByDefault(KubeOneCluster cluster, Predicate<String> written) {
-        List<Gap> named = all().stream()
-                .filter(gap -> !gap.defaultHappens() && written.test(gap.path()))
-                .toList();
-        if (named.isEmpty()) {
-            return named;
-        }
-        JsonNode tree = Json.MAPPER.valueToTree(cluster);
-        return named.stream()
-                .filter(gap -> values(tree, gap.path()).anyMatch(Gaps::something))
-                .filter(gap -> !asks(values(tree, gap.path()), gap.path()))
-                .toList();
-    }
-
-    private static boolean asks(Stream<JsonNode> values, String path) {
-        List<JsonNode> usual = values(Usual.TREE, path).toList();
-        return values.anyMatch(value -> something(value) && !usual.contains(value));
+        return all().stream().filter(gap -> isSet(cluster, gap.path())).toList();
     }
 
     /** An empty block counts as set, because its presence is significant. */
-    private static boolean something(JsonNode value) {
-        boolean off = value.isBoolean() && !value.booleanValue();
-        boolean nothing = value.isNull()
-                || value.isMissingNode()
-                || (value.isTextual() && value.textValue().isEmpty());
-        boolean none = value.isArray() && value.isEmpty();
-        boolean switched = value.isObject() && value.has("enable") && !something(value.get("enable"));
-        return !off && !nothing && !none && !switched;
-    }
-
-    /** Returns all values at a path pattern. {@code []} and {@code {}} match every item. */
-    private static Stream<JsonNode> values(JsonNode tree, String path) {
-        Stream<JsonNode> at = Stream.of(tree);
-        for (String word : path.split("\\.", -1)) {
-            boolean each = word.endsWith("[]") || word.endsWith("{}");
-            String name = each ? word.substring(0, word.length() - 2) : word;
-            at = at.map(node -> node.path(name)).flatMap(node -> each ? items(node) : Stream.of(node));
+    private static boolean isSet(KubeOneCluster cluster, String path) {
+        Stream<?> at = Stream.of(cluster);
+        for (String name : path.replace("[]", "").split("\\.", -1)) {
+            at = at.map(block -> field(block, name))
+                    .flatMap(value -> value instanceof List<?> items ? items.stream() : Stream.ofNullable(value));
         }
-        return at;
+        return at.anyMatch(value -> !value.equals(false) && !value.equals(""));
     }
 
-    private static Stream<JsonNode> items(JsonNode node) {
-        return StreamSupport.stream(node.spliterator(), false);
+    private static @Nullable Object field(Object block, String name) {
+        try {
+            return block.getClass().getMethod(name).invoke(block);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("gaps.yaml names a field that does not exist: " + name, e);
+        }
     }
 
     /** Loaded lazily on first use. */
@@ -98,19 +54,5 @@ public final class Gaps {
                     .read(text ->
                             new YAMLMapper().readerFor(Gap[].class).at("/gaps").<Gap[]>readValue(text)));
         }
-    }
-
-    /** Built lazily, because it is expensive and few manifests need it. */
-    private static final class Usual {
-        /** A manifest with only default values. Omitting the CNI plugin selects the default one. */
-        static final JsonNode TREE = Json.MAPPER.valueToTree(ClusterDefaults.filled(
-                ClusterFields.SHAPE.empty().toBuilder()
-                        .cloudProvider(Defaults.of(CloudProvider.class).toBuilder()
-                                .none(new CloudProvider.None())
-                                .build())
-                        .clusterNetwork(
-                                ClusterFields.SHAPE.empty().clusterNetwork().with(Cni.ofExternal()))
-                        .build(),
-                KubernetesReleases.bundled()));
     }
 }

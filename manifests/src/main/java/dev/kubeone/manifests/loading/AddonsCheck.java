@@ -36,7 +36,7 @@ final class AddonsCheck {
     /** Checks an otherwise valid manifest. Reports its fields to the diagnostics, and collects those of other files. */
     void check(KubeOneCluster manifest, Diagnostics diagnostics) {
         var addons = manifest.addons();
-        if (!addons.enable()) {
+        if (!addons.enable() || (addons.path().isEmpty() && addons.addons().isEmpty())) {
             return;
         }
         var directory = ManifestPaths.resolve(addons.path(), manifestDirectory);

@@ -5,8 +5,6 @@ import dev.kubeone.manifests.credentials.CredentialsMerge;
 import dev.kubeone.manifests.fields.ClusterDefaults;
 import dev.kubeone.manifests.fields.ClusterFields;
 import dev.kubeone.manifests.files.FilesCheck;
-import dev.kubeone.manifests.gaps.Gap;
-import dev.kubeone.manifests.gaps.Gaps;
 import dev.kubeone.manifests.migration.ManifestVersion;
 import dev.kubeone.manifests.migration.Migrated;
 import dev.kubeone.manifests.migration.Migration;
@@ -134,21 +132,7 @@ public final class ManifestReader {
         KubeOneCluster filled = ClusterDefaults.filled(read, KubernetesReleases.bundled());
         Rules.all().stream().takeWhile(any -> !diagnostics.full()).forEach(rule -> rule.check(filled, diagnostics));
         new FilesCheck(diagnostics.files(), diagnostics).check(filled);
-        if (diagnostics.problems().isEmpty()) {
-            reportGaps(filled, diagnostics);
-        }
         return filled;
-    }
-
-    /**
-     * Plans report gaps with non-default values. Explicitly set defaults are visible only in the file, so they are
-     * reported here.
-     */
-    private static void reportGaps(KubeOneCluster cluster, Diagnostics diagnostics) {
-        for (Gap gap : Gaps.askedByDefault(
-                cluster, pattern -> diagnostics.first(pattern).isPresent())) {
-            diagnostics.first(gap.path()).ifPresent(path -> diagnostics.warning(path, gap.explanation()));
-        }
     }
 
     /** Reads the current version, or a newer one to the extent that it is equivalent. */

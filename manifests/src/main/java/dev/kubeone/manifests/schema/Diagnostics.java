@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,7 @@ public final class Diagnostics {
     private final Map<String, Mark> places = new HashMap<>();
     private final Set<String> troubled = new HashSet<>();
     private final Set<String> doubted = new HashSet<>();
-    private final Map<String, String> given = new HashMap<>();
+    private final Set<String> given = new HashSet<>();
     private final Set<String> concealed = new HashSet<>();
 
     private final SecretNodes secrets = new SecretNodes();
@@ -97,7 +96,7 @@ public final class Diagnostics {
     /** Records that the value of {@code path} is {@code node}. */
     public void seen(YamlPath path, Node node) {
         places.put(path.text(), node.getStartMark());
-        given.putIfAbsent(path.pattern(), path.text());
+        given.add(path.pattern());
         secrets.seen(path, node);
     }
 
@@ -108,12 +107,7 @@ public final class Diagnostics {
 
     /** Whether the document has a value at this path pattern. */
     public boolean given(String pattern) {
-        return given.containsKey(pattern);
-    }
-
-    /** Returns the location of the first value that matches this path pattern, if any. */
-    public Optional<String> first(String pattern) {
-        return Optional.ofNullable(given.get(pattern));
+        return given.contains(pattern);
     }
 
     /** Adds a problem at the location of {@code node}. */

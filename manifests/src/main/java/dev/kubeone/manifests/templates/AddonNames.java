@@ -74,6 +74,9 @@ public final class AddonNames {
 
     /** @param directories the names of the user's addons */
     public static List<Unknown> unknown(Addons addons, Set<String> directories) {
+        if (addons.addons().isEmpty()) {
+            return List.of();
+        }
         var known = new TreeSet<>(directories);
         ComponentCatalog.bundled().components().forEach(each -> known.addAll(List.of(each.name(), each.kubeone())));
         return IntStream.range(0, addons.enable() ? addons.addons().size() : 0)

@@ -1,6 +1,5 @@
 # Fields that the manifest accepts but this version does not implement. An entry covers a field or a whole block.
 # "blocks": a plan that uses the field does not run. "warns": the plan runs with a warning.
-# "defaultHappens": the actual behavior matches the field's default.
 # docs/reference/compatibility.md is generated from this list. Remove an entry when its field is implemented.
 gaps:
   - path: controlPlane.nodeSets[]

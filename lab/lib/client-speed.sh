@@ -1,45 +1,53 @@
 #!/usr/bin/env bash
-# Purpose: measure the client's response time for `--help`, and for `status` of a run on the local server.
+# Purpose: measure the client with a simulated cluster on the local server.
+# Usage:   client-speed.sh          the response time of `--help` and `status`, and that of a JVM that runs an empty main method
+#          client-speed.sh BUILD    the processor time of `validate` and `kubeconfig`, and that of the client in another build's directory
 # Inputs:  JAVA_HOME or PATH. Requires target/kubeone and an idle machine.
-# Effect:  prints 15 lines for each command: its name, its milliseconds and those of a JVM that runs an empty main method.
-#          Removes its server, worker and files on exit.
+# Effect:  prints 15 lines for each command: its name, its milliseconds and those of the baseline.
 set -euo pipefail
 # shellcheck source=lab/lib/settings.sh
 . "$(dirname "${BASH_SOURCE[0]}")/settings.sh"
+# shellcheck source=lab/lib/simulated.sh
+. "$lab/lib/simulated.sh"
 
-client=$lab/../target/kubeone/bin/kubeone-client
-work=$(mktemp -d)
-programs=${XDG_CACHE_HOME:-$HOME/.cache}/kubeone/bin
-export XDG_STATE_HOME=$work/state XDG_CACHE_HOME=$work/cache KUBEONE_HOSTS=simulated KUBEONE_SIMULATION_SPEED=50
-unset TEMPORAL_ADDRESS
-trap '"$client" local stop >/dev/null 2>&1; rm -rf "$work"' EXIT
-jdk=${JAVA_HOME:+$JAVA_HOME/bin/}
-
-archive_ready() {
-  compgen -G "$XDG_CACHE_HOME/kubeone/cds/*.jsa" && ! compgen -G "$XDG_CACHE_HOME/kubeone/cds/*.lock"
+install() { # NAME [BUILD]
+  enter "$@"
+  manifest prod 1 4 >kubeone.yaml
+  run apply -y
+  await_archives
 }
 
-milliseconds() { # COMMAND…
-  local start=${EPOCHREALTIME/[.,]/}
-  "$@" >/dev/null || die "$* failed"
-  echo $(((${EPOCHREALTIME/[.,]/} - start) / 1000))
+against_jvm() {
+  local jdk=${JAVA_HOME:+$JAVA_HOME/bin/} bare
+  echo 'class Empty { public static void main(String[] arguments) {} }' >Empty.java
+  "${jdk}javac" Empty.java
+  for _ in {1..15}; do
+    client=${jdk}java measure -cp . Empty
+    bare=$elapsed
+    measure --help
+    printf 'help\t%s\t%s\n' "$elapsed" "$bare"
+    measure status prod
+    printf 'status\t%s\t%s\n' "$elapsed" "$bare"
+  done
 }
 
-mkdir -p "$XDG_CACHE_HOME/kubeone"
-if [[ -d $programs ]]; then ln -s "$programs" "$XDG_CACHE_HOME/kubeone/bin"; fi
-"$client" config print | sed 's/external: {}/flannel: {}/' >"$work/kubeone.yaml"
-"$client" start-install -y -m "$work/kubeone.yaml" </dev/null >"$work/install.log" 2>&1 || {
-  tail -n 5 "$work/install.log" >&2
-  die "the simulated install failed, so there is no run to query"
+against_build() { # ARGUMENT… of the client
+  local theirs
+  for _ in {1..15}; do
+    enter theirs
+    measure "$@"
+    theirs=$cpu
+    enter ours
+    measure "$@"
+    printf '%s\t%s\t%s\n' "$1" "$cpu" "$theirs"
+  done
 }
-cluster=$("$client" list -o json | jq -r '.[0].cluster')
-until_true 120 "the class data sharing archive" archive_ready
 
-echo 'class Empty { public static void main(String[] arguments) {} }' >"$work/Empty.java"
-"${jdk}javac" "$work/Empty.java"
-for _ in {1..15}; do
-  bare=$(milliseconds "${jdk}java" -cp "$work" Empty)
-  help=$(milliseconds "$client" --help)
-  status=$(milliseconds "$client" status "$cluster")
-  printf '%s\t%s\t%s\n' help "$help" "$bare" status "$status" "$bare"
-done
+install ours
+if [[ -z ${1:-} ]]; then
+  against_jvm
+else
+  install theirs "$1"
+  against_build validate
+  against_build kubeconfig prod
+fi

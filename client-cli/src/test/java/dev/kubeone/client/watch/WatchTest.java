@@ -70,6 +70,18 @@ final class WatchTest {
     }
 
     @Test
+    void pollsABusyRunOnceASecond() {
+        for (var n = 0; n < 6; n++) {
+            looks(answered(Samples.running().toBuilder().waitingFor("step " + n).build()));
+        }
+        looks(answered(Samples.done()));
+
+        watch().until(status -> false);
+
+        assertThat(rests.get(5)).isEqualTo(Duration.ofSeconds(1));
+    }
+
+    @Test
     void exitsWhenTheServerReportsATerminatedRun() {
         var server = new RunDescription("prod", "cluster/prod", "r", ServerState.TERMINATED, "", "", 1, 2, "");
         looks(new RunSnapshot(null, "the run was terminated from outside", server));

@@ -43,6 +43,7 @@ public final class TemporalRun implements RunSource {
 
     private final WorkflowClient client;
     private volatile WorkflowStub stub;
+    private volatile boolean queried;
     private @Nullable CompletableFuture<RunStatus> end;
 
     TemporalRun(WorkflowClient client, WorkflowStub stub) {
@@ -87,13 +88,20 @@ public final class TemporalRun implements RunSource {
 
     private RunSnapshot queryState() {
         try {
-            var status = stub.query("status", RunStatus.class);
+            var finished = queried ? Optional.<RunStatus>empty() : resultIfFinished();
+            queried = true;
+            var status = finished.orElseGet(() -> stub.query("status", RunStatus.class));
             return status.continued() && followContinuation() ? queryState() : RunSnapshot.answered(status);
         } catch (WorkflowNotFoundException cause) {
             throw noSuchRun(cause);
         } catch (WorkflowException | StatusRuntimeException unanswered) {
             return withoutWorker();
         }
+    }
+
+    /** A worker would have to replay the history of a finished run for each query. */
+    private Optional<RunStatus> resultIfFinished() {
+        return describe().state().open() ? Optional.empty() : result();
     }
 
     /** Switches to the next execution of a run that continued as new. Returns false if there is none. */

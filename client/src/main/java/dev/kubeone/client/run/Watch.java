@@ -1,5 +1,6 @@
 package dev.kubeone.client.run;
 
+import dev.kubeone.model.run.RunState;
 import dev.kubeone.model.run.RunStatus;
 import dev.kubeone.model.run.StepState;
 import java.time.Clock;
@@ -117,7 +118,10 @@ public final class Watch {
             silentSinceMs = 0;
             var status = snapshot.status().get();
             var same = status.equals(last);
-            rest = same ? slower(rest) : QUICK;
+            // Each query costs the server and the worker, and in a busy run, some step changes between any two.
+            rest = same || (last != null && last.state() == status.state() && status.state() == RunState.RUNNING)
+                    ? slower(rest)
+                    : QUICK;
             unchanged = same ? unchanged : Duration.ZERO;
             last = status;
             view.show(status, now);

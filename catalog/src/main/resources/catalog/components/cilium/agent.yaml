@@ -139,7 +139,6 @@ spec:
               drop: [ALL]
           startupProbe:
             httpGet: {host: "{{ $local }}", port: health, path: /healthz, httpHeaders: [{name: brief, value: "true"}]}
-            initialDelaySeconds: 5
             periodSeconds: 2
             failureThreshold: 300
           # An API server that is away is no reason to start an agent again.

@@ -162,10 +162,9 @@ spec:
             capabilities: {add: [NET_ADMIN, SYS_ADMIN], drop: [ALL]}
           startupProbe:
             httpGet: {host: "{{ $local }}", port: 9878, path: /healthz}
-            initialDelaySeconds: 5
             periodSeconds: 2
             timeoutSeconds: 5
-            failureThreshold: 105
+            failureThreshold: 108
           livenessProbe:
             httpGet: {host: "{{ $local }}", port: 9878, path: /healthz}
             periodSeconds: 30

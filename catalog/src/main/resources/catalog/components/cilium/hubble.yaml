@@ -167,9 +167,8 @@ spec:
             capabilities: {drop: [ALL]}
           startupProbe:
             grpc: {port: 4222}
-            initialDelaySeconds: 10
             periodSeconds: 3
-            failureThreshold: 20
+            failureThreshold: 24
           livenessProbe:
             grpc: {port: 4222}
             timeoutSeconds: 10

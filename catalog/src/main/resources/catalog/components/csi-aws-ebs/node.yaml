@@ -60,7 +60,6 @@ spec:
             failureThreshold: 5
           readinessProbe:
             httpGet: {path: /healthz, port: healthz}
-            initialDelaySeconds: 10
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 5

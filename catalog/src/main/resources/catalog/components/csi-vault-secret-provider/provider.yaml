@@ -53,12 +53,15 @@ spec:
           env:
             - {name: VAULT_ADDR, value: {{ . | quote }}}
           {{- end }}
-          livenessProbe: &ready
+          livenessProbe:
             httpGet: {path: /health/ready, port: 8080}
             initialDelaySeconds: 5
             periodSeconds: 5
             timeoutSeconds: 3
-          readinessProbe: *ready
+          readinessProbe:
+            httpGet: {path: /health/ready, port: 8080}
+            periodSeconds: 5
+            timeoutSeconds: 3
           resources: {requests: {cpu: 10m, memory: 32Mi}}
           volumeMounts:
             - {name: providers, mountPath: /provider}

@@ -89,6 +89,14 @@ spec:
       serviceAccountName: metrics-server
       priorityClassName: system-cluster-critical
       nodeSelector: {kubernetes.io/os: linux}
+      # It needs two scrapes to become ready. On a worker node, batch after batch of a rollout could evict it and wait for that.
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              preference:
+                matchExpressions:
+                  - {key: node-role.kubernetes.io/control-plane, operator: Exists}
       tolerations:
         - {key: CriticalAddonsOnly, operator: Exists}
         - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
@@ -110,8 +118,8 @@ spec:
             periodSeconds: 10
           readinessProbe:
             httpGet: {path: /readyz, port: https, scheme: HTTPS}
-            initialDelaySeconds: 20
-            periodSeconds: 10
+            periodSeconds: 2
+            failureThreshold: 15
           resources:
             requests: {cpu: 50m, memory: 100Mi}
           securityContext:

@@ -12,6 +12,7 @@ import dev.kubeone.steps.step.Does;
 import dev.kubeone.steps.step.HostStep;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.step.NodeVersion;
+import dev.kubeone.steps.step.Progress;
 import dev.kubeone.steps.step.StepContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,6 +100,10 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
         var witnesses = witnesses(context, inputs);
         var all = inputs.members().orElse(context.input().controlPlanes().size());
         var progress = context.progress();
+        var first = new TreeMap<String, String>();
+        var leaders = asking(context, inputs, api -> notLed(api, first));
+        // The leases are renewed every two seconds, so their first reading precedes the other checks.
+        var unused = Progress.probe(leaders);
         // Mirror pods are not consulted: the kubelet can publish them two minutes late. See decision 33.
         progress.await(
                 "the control plane on " + node,
@@ -113,8 +118,7 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
                 "etcd on " + node,
                 LIMIT,
                 () -> EtcdHealth.problem(context, List.of(context.input().target()), all));
-        var first = new TreeMap<String, String>();
-        progress.await("leader election", LIMIT, asking(context, inputs, api -> notLed(api, first)));
+        progress.await("leader election", LIMIT, leaders);
         return new StepResult(
                 false,
                 "API, " + Count.of(all, "etcd member") + " and leaders are healthy, checked from " + names(witnesses),

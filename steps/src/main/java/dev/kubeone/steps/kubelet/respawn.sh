@@ -32,7 +32,7 @@ stop_processes() {
   for name in "$@"; do mapfile -t -O "${#pids[@]}" pids < <(processes_of "$name" || true); done
   if ((${#pids[@]})); then
     kill "${pids[@]}" 2>/dev/null || true
-    wait_until 30 "$* to exit" all_exited "${pids[@]}" || kill -9 "${pids[@]}" 2>/dev/null || true
+    interval=0.05 wait_until 30 "$* to exit" all_exited "${pids[@]}" || kill -9 "${pids[@]}" 2>/dev/null || true
   fi
 }
 

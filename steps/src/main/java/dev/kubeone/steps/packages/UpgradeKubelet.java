@@ -65,7 +65,8 @@ public final class UpgradeKubelet implements HostScript<UpgradeKubelet.Inputs> {
     @Override
     public Script script(String variant) {
         return InstallKubernetes.installing(variant)
-                .then(Script.of(getClass()).with("etcd/etcd.sh", "etcd/leadership.sh", "kubelet/checkpoints.sh"));
+                .then(Script.of(getClass())
+                        .with("etcd/etcd.sh", "etcd/leadership.sh", "kubelet/checkpoints.sh", "kubelet/respawn.sh"));
     }
 
     @Override

@@ -4,22 +4,6 @@
 #          ENDS_STATIC_PODS   "true" if the new kubelet will recreate this host's static pods
 # Effect:  restarts the kubelet unless it already runs this binary with this configuration; other pods keep running
 
-# task <container>: the running task of a static pod's container, if there is one.
-task() {
-  local id
-  for id in $(ctr -n k8s.io containers list -q "labels.\"io.kubernetes.container.name\"==$1,labels.\"io.kubernetes.pod.namespace\"==kube-system"); do
-    ctr -n k8s.io tasks list | awk -v id="$id" '$1 == id && $3 == "RUNNING" {print $1}'
-  done
-}
-ended() { [[ -z $(task "$1") ]]; }
-
-# end <container> <seconds>: sends SIGTERM, as the kubelet would, and waits for the container to exit.
-end() {
-  local id
-  for id in $(task "$1"); do ctr -n k8s.io tasks kill --signal SIGTERM "$id" || true; done
-  wait_until "$2" "$1 to exit" ended "$1" || echo "kubeone: $1 did not exit in time; the new kubelet will stop it"
-}
-
 runs_new_program() {
   local process
   process=$(systemctl show --property MainPID --value kubelet)
@@ -51,9 +35,8 @@ fi
 if [[ ${ENDS_STATIC_PODS:-false} == true ]] && ! runs_new_program; then
   hand_over_leadership
   systemctl stop kubelet
-  for component in kube-apiserver kube-controller-manager kube-scheduler; do end "$component" 30 & done
-  wait
-  end etcd 30
+  stop_processes kube-apiserver kube-controller-manager kube-scheduler
+  stop_processes etcd
 fi
 if checkpoints_are_stale; then drop_checkpoints; fi
 systemctl restart kubelet

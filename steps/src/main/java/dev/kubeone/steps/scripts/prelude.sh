@@ -94,7 +94,7 @@ remove_file() {
   changed "$1 removed"
 }
 
-# wait_until <seconds> <description> <command…>: retries the command until it succeeds. The worker diagnoses the host during a long wait.
+# wait_until <seconds> <description> <command…>: retries the command every $interval seconds. The worker diagnoses the host during a long wait.
 wait_until() {
   local deadline=$((SECONDS + $1)) long=$((SECONDS + 15)) what=$2 reported=
   shift 2
@@ -107,7 +107,7 @@ wait_until() {
       reported=1
       echo "kubeone: still waiting for $what" >&2
     fi
-    sleep 0.3
+    sleep "${interval:-0.3}"
   done
   if [[ -n $reported ]]; then echo "kubeone: finished waiting for $what" >&2; fi
 }

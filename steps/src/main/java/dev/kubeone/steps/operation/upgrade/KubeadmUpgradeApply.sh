@@ -28,7 +28,9 @@ if ! admin -n kube-system get configmap kubelet-config >/dev/null 2>&1; then kub
 keep_changes
 
 await_control_planes
+extend_log_early &
 if lacks_phases; then upgrade node phase preflight; else upgrade apply phase preflight "v$KUBERNETES_VERSION" --yes; fi
+wait
 kubeadm init phase upload-config kubelet --config "$config"
 if lacks_phases; then
   replace_static_pods

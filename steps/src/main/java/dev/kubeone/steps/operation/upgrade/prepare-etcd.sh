@@ -13,14 +13,22 @@ has_late_snapshot() {
   return 1
 }
 
-# Deleting a key that does not exist adds a log entry, but changes no data and no revision.
+# Deleting a key that does not exist adds a log entry, but changes no data and no revision. The request is a gRPC frame with
+# DeleteRangeRequest{key}. Concurrent requests on one connection share their disk writes.
 extend_log() {
   if has_late_snapshot; then return 0; fi
-  for _ in 1 2 3 4; do
-    ask_etcd '/v3/kv/deleterange?[1-250]' -f --fail-early -d "{\"key\":\"$(printf kubeone-no-such-key | base64)\"}" &
-  done
-  wait
+  printf '\x00\x00\x00\x00\x15\x0a\x13kubeone-no-such-key' |
+    ask_etcd '/etcdserverpb.KV/DeleteRange?[1-1000]' --http2 --parallel --parallel-max 100 --fail-early \
+      -H 'content-type: application/grpc' -H 'te: trailers' --data-binary @-
   has_late_snapshot
+}
+
+# extend_log_early: uses the time in which kubeadm waits for its health check Job. From 1.34 on, kubeadm deploys etcd 3.6.
+extend_log_early() {
+  if [[ $(version_of etcd) != 3.5.* || $KUBERNETES_VERSION < 1.34 ]]; then return 0; fi
+  for _ in {1..10}; do
+    if extend_log >/dev/null 2>&1; then return 0; fi
+  done
 }
 
 # require_late_snapshot: without a snapshot, etcd 3.6 replays the entry that set the cluster version to 3.5, takes it for a
@@ -28,7 +36,7 @@ extend_log() {
 require_late_snapshot() {
   if has_late_snapshot; then return 0; fi
   echo "adding empty entries to etcd's log until the member writes a snapshot"
-  wait_until 600 "a snapshot of etcd's log" extend_log ||
+  interval=0.05 wait_until 600 "a snapshot of etcd's log" extend_log ||
     fail "etcd has not written a snapshot of its log, and etcd 3.6 would lose voters without one" \
       "run kubeone-client etcd status, and check that --snapshot-count is 10000, then retry"
 }

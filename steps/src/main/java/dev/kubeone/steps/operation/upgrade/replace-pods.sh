@@ -27,13 +27,15 @@ force_stop() {
 }
 
 # stop_static_pods <component…>: the API server finishes its requests before its etcd member stops. A new manifest starts at once
-# only if the kubelet has finished with the old pod, and otherwise after a back-off of 10 to 15 seconds.
+# only if the kubelet has finished with the old pod, and otherwise after a back-off of 10 to 15 seconds. The controllers stop first, so
+# that their leases expire meanwhile.
 stop_static_pods() {
   local component
   if [[ " $* " == *" etcd "* ]]; then
     hand_over_leadership
+    for component in "${@:2}"; do rm -f "$manifests/$component.yaml"; done
     rm -f "$manifests/kube-apiserver.yaml"
-    wait_until 45 "the API server to stop" has_exited kube-apiserver || stop_processes kube-apiserver
+    interval=0.1 wait_until 45 "the API server to stop" has_exited kube-apiserver || stop_processes kube-apiserver
   fi
   for component in "$@"; do rm -f "$manifests/$component.yaml"; done
   if wait_until 45 "$* to stop" no_sandbox "$@"; then

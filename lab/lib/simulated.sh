@@ -55,7 +55,7 @@ kind: KubeOneCluster
 name: $1
 versions: {kubernetes: 1.34.4}
 cloudProvider: {none: {}}
-clusterNetwork: {podSubnet: 172.16.0.0/14, cni: {flannel: {}}}
+clusterNetwork: {podSubnet: 172.16.0.0/14, serviceSubnet: 172.20.0.0/16, cni: {flannel: {}}}
 apiEndpoint: {host: $1.example.com}
 controlPlane:
   hosts:

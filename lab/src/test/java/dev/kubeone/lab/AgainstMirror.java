@@ -24,7 +24,7 @@ final class AgainstMirror {
                 cluster.change("packageSources: {bundle: {file: bench.bundle, systems: [debian-bookworm]}}");
                 LabBundle.create(cluster, "--no-temporal");
             }
-            var install = Measurements.install(lab, cpu, cluster.manifest());
+            var install = Measurements.install(lab, cpu, cluster.manifest()).nodesReady();
             assertThat(cluster.apply().mustSucceed().output()).contains("Nothing to do");
             return install;
         }

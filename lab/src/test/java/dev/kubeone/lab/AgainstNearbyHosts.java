@@ -37,7 +37,7 @@ final class AgainstNearbyHosts {
                 var cpu = new HostCpu(cluster.hosts().names())) {
             var manifest = cluster.write("relayed", relays.relayed(manifest(cluster.hosts())));
             assertThat(relays.greeting()).isGreaterThanOrEqualTo(roundTrip.dividedBy(2));
-            var install = install(cluster, cpu, manifest);
+            var install = install(cluster, cpu, manifest).nodesReady();
             var plans = new ArrayList<Time>();
             while (plans.size() < 8) {
                 plans.add(timed(

@@ -13,6 +13,7 @@ import static dev.kubeone.lab.Measurements.print;
 import static dev.kubeone.lab.Measurements.report;
 import static dev.kubeone.lab.Measurements.timed;
 
+import dev.kubeone.lab.Measurements.Install;
 import dev.kubeone.lab.Measurements.Time;
 import dev.kubeone.testing.Tier;
 import java.io.IOException;
@@ -49,7 +50,7 @@ class BenchmarkE2E {
     private static final double MOST = 0.8;
 
     /** @param badShare the share of requests that failed or were slow during the upgrade */
-    private record Times(Time install, Time upgrade, double badShare) {}
+    private record Times(Install install, Time upgrade, double badShare) {}
 
     /** The script's upgrade takes over ten minutes, most of it in fixed waits, so it runs only in the first round. */
     private static Times firstPlain;
@@ -114,14 +115,17 @@ class BenchmarkE2E {
         var theirs = product(Checkout.released(BASELINE), softly);
         var ours = product(THIS_BUILD, softly);
         report("upgrade", ours.upgrade(), theirs.upgrade().took());
-        report("install", ours.install(), theirs.install().took());
+        report("install", ours.install().complete(), theirs.install().complete().took());
     }
 
     private static void againstScript(SoftAssertions softly) throws IOException {
         var plain = plain();
         var ours = product(THIS_BUILD, softly);
         report("upgrade", ours.upgrade(), plain.upgrade().took());
-        report("install", ours.install(), plain.install().took());
+        report(
+                "install",
+                ours.install().nodesReady(),
+                plain.install().nodesReady().took());
         softly.assertThat(ours.upgrade().took().toSeconds())
                 .isLessThanOrEqualTo((long) (MOST * plain.upgrade().took().toSeconds()));
         softly.assertThat(ours.badShare()).isLessThanOrEqualTo(plain.badShare());
@@ -131,7 +135,8 @@ class BenchmarkE2E {
         try (var hosts = hosts();
                 var cpu = new HostCpu(hosts.names())) {
             var plain = new PlainCluster(hosts, 3, WORKERS);
-            var install = timed(cpu, () -> plain.run("install", FROM));
+            var nodesReady = timed(cpu, () -> plain.run("install", FROM));
+            var install = new Install(nodesReady, nodesReady);
             if (firstPlain != null) {
                 return new Times(install, firstPlain.upgrade(), firstPlain.badShare());
             }

@@ -60,16 +60,20 @@ final class Measurements {
                 + "/lab/addons}\nfeatures: {nodeLocalDNS: {deploy: false}}\nupgrade: {maxUnavailable: 25%}\n";
     }
 
-    static Time install(LabCluster cluster, HostCpu cpu, Path manifest) {
+    /** @param complete until the run has finished and all pods are ready */
+    record Install(Time nodesReady, Time complete) {}
+
+    static Install install(LabCluster cluster, HostCpu cpu, Path manifest) {
         var hosts = cluster.hosts();
         var began = Instant.now();
         try (var client = cluster.startInstall(manifest)) {
             client.await(Duration.ofMinutes(7L + WORKERS)).mustSucceed();
         }
-        var install = new Time(cpu, began, lastReady(hosts));
+        awaitPods(hosts);
+        var complete = new Time(cpu, began, Instant.now());
+        var install = new Install(new Time(cpu, began, lastReady(hosts)), complete);
         System.out.println(cluster.client("history", "bench").output());
         System.out.println(hosts.onHost(hosts.controlPlane(1), FIRST_STARTS));
-        awaitPods(hosts);
         return install;
     }
 

@@ -4,11 +4,14 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.kubeone.catalog.resources.Resource;
 import dev.kubeone.model.manifest.KubeOneCluster;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the unimplemented manifest fields and finds those that a manifest uses. */
 public final class Gaps {
+
+    private static final List<Object> UNSET = List.of(false, "", Map.of());
 
     private Gaps() {}
 
@@ -34,7 +37,7 @@ public final class Gaps {
             at = at.map(block -> field(block, name))
                     .flatMap(value -> value instanceof List<?> items ? items.stream() : Stream.ofNullable(value));
         }
-        return at.anyMatch(value -> !value.equals(false) && !value.equals(""));
+        return at.anyMatch(value -> !UNSET.contains(value));
     }
 
     private static @Nullable Object field(Object block, String name) {

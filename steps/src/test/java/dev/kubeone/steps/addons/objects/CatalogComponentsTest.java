@@ -57,7 +57,7 @@ class CatalogComponentsTest {
                         .flatMap(probe -> object.tree().at("/spec/template").findValues(probe).stream())
                         .toList())
                 .as("a pod is ready as soon as it works")
-                .noneMatch(probe -> ((JsonNode) probe).has("initialDelaySeconds"));
+                .noneMatch(probe -> probe.has("initialDelaySeconds"));
         assertThat(component.images("1.34.4", REGISTRY).values())
                 .as("images are named in component.yaml, and come from the manifest's registry")
                 .containsAll(Images.of(objects));

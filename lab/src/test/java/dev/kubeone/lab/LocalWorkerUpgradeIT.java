@@ -110,7 +110,7 @@ class LocalWorkerUpgradeIT {
                             .findAny()
                             .isPresent());
             Files.writeString(
-                    directory.resolve("kubeone/worker-simulated.log"),
+                    directory.resolve("kubeone/logs/worker-simulated.log"),
                     "Terminating due to java.lang.OutOfMemoryError: Java heap space\n",
                     StandardOpenOption.APPEND);
             kill("/simulatedWorker/pid");

@@ -232,7 +232,7 @@ final class LocalModeIT {
                 .build();
         var last = "";
         for (var n = 0; n < count; n++) {
-            var stub = client.newUntypedWorkflowStub("ReconcileWorkflow", options);
+            var stub = client.newUntypedWorkflowStub("WorkerKeyWorkflow", options);
             last = stub.start().getRunId();
             stub.terminate("it has ended");
         }

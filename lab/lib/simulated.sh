@@ -38,8 +38,8 @@ run() { # ARGUMENT… of the client
 # measure ARGUMENT… of the client: sets $elapsed and $cpu, in milliseconds
 measure() {
   local TIMEFORMAT='%3R %3U %3S' user system
-  { time run "$@" 2>&3; } 3>&2 2>times
-  read -r elapsed user system < <(tr -d ., <times)
+  { time run "$@" 2>&3; } 3>&2 2>time.txt
+  read -r elapsed user system < <(tr -d ., <time.txt)
   elapsed=$((10#$elapsed)) cpu=$((10#$user + 10#$system))
 }
 

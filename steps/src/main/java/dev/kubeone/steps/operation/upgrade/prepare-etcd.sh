@@ -25,7 +25,7 @@ extend_log() {
 
 # extend_log_early: uses the time in which kubeadm waits for its health check Job. From 1.34 on, kubeadm deploys etcd 3.6.
 extend_log_early() {
-  if [[ $(version_of etcd) != 3.5.* || $KUBERNETES_VERSION < 1.34 ]]; then return 0; fi
+  if [[ $(version_of etcd) != 3.5.* || v$KUBERNETES_VERSION < v1.34 ]]; then return 0; fi
   for _ in {1..10}; do
     if extend_log >/dev/null 2>&1; then return 0; fi
   done

@@ -25,7 +25,7 @@ stop_all() {
   local name
   for name in "${!clients[@]}"; do
     enter "$name"
-    "$client" local stop >/dev/null
+    run local stop
   done
   rm -rf "$work"
 }

@@ -7,6 +7,7 @@ import dev.kubeone.client.output.Logging;
 import dev.kubeone.sealing.WorkerKey;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.Reader;
@@ -14,8 +15,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 
 /**
  * Runs common commands against an in-memory server so that the launcher can archive the loaded classes for faster
@@ -32,6 +36,9 @@ public final class WarmUp {
                   registry.example.org: {auth: {username: demo, password: demo}}
             """;
 
+    private static final Pattern OTHER_CLASSES = Pattern.compile(
+            "((?:dev/kubeone/(?:client|model|sealing|workflows)|io/temporal/api/(?:common|enums|history|sdk|workflow))/.*)\\.class");
+
     private final Path directory;
     private final String address;
 
@@ -40,8 +47,9 @@ public final class WarmUp {
         this.address = address;
     }
 
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, ClassNotFoundException {
         all();
+        loadOtherClasses();
         // Exit explicitly so that connection threads do not keep the process alive.
         System.exit(0);
     }
@@ -59,6 +67,20 @@ public final class WarmUp {
             commands.run("plan", "-m", MANIFEST);
         } finally {
             remove(directory);
+        }
+    }
+
+    /** The stub server cannot stand in for local mode or answer every command, so their classes are only loaded. */
+    private static void loadOtherClasses() throws IOException, ClassNotFoundException {
+        for (var path : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            try (var jar = new JarFile(path)) {
+                for (var entry : Collections.list(jar.entries())) {
+                    var name = OTHER_CLASSES.matcher(entry.getName());
+                    if (name.matches()) {
+                        Class.forName(name.group(1).replace('/', '.'), false, WarmUp.class.getClassLoader());
+                    }
+                }
+            }
         }
     }
 

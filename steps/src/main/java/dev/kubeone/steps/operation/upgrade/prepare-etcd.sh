@@ -14,11 +14,13 @@ has_late_snapshot() {
 }
 
 # Deleting a key that does not exist adds a log entry, but changes no data and no revision. The request is a gRPC frame with
-# DeleteRangeRequest{key}. Concurrent requests on one connection share their disk writes.
+# DeleteRangeRequest{key}. Concurrent requests on one connection share their disk writes. RHEL 8's curl sends them one by one.
 extend_log() {
+  local together=(--parallel --parallel-max 100)
   if has_late_snapshot; then return 0; fi
+  if ! curl "${together[@]}" --version >/dev/null 2>&1; then together=(); fi
   printf '\x00\x00\x00\x00\x15\x0a\x13kubeone-no-such-key' |
-    ask_etcd '/etcdserverpb.KV/DeleteRange?[1-1000]' --http2 --parallel --parallel-max 100 --fail-early \
+    ask_etcd '/etcdserverpb.KV/DeleteRange?[1-1000]' --http2 "${together[@]}" --fail-early \
       -H 'content-type: application/grpc' -H 'te: trailers' --data-binary @-
   has_late_snapshot
 }

@@ -15,7 +15,7 @@
 main=dev.kubeone.client.Main
 warm_up=dev.kubeone.client.warmup.WarmUp
 # A command uses one connection for about a second, so the optimizing compiler and native transport do not pay off. Not compiling
-# methods that are called only a few hundred times saves 7 to 9% of CPU time.
+# methods that are called fewer than 2,000 times saves CPU time too.
 netty=io.grpc.netty.shaded.io.netty
 quick="-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:+UseSerialGC -D$netty.jfr.enabled=false -D$netty.transport.noNative=true"
 # Otherwise picocli opens every jar in search of Groovy, which takes a sixth of the time of --help.

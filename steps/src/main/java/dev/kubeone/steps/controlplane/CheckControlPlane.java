@@ -29,6 +29,10 @@ import java.util.function.Supplier;
 @Does(value = "check the control plane", gate = true, needsNode = true)
 public final class CheckControlPlane implements HostStep<CheckControlPlane.Inputs> {
     private static final Duration LIMIT = Duration.ofMinutes(4);
+
+    /** A renewal since an older reading would not show that the leader is still alive. */
+    private static final Duration RECENT = Duration.ofSeconds(5);
+
     private static final List<String> LED = List.of("kube-controller-manager", "kube-scheduler");
 
     /**
@@ -103,6 +107,7 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
         var first = new TreeMap<String, String>();
         var leaders = asking(context, inputs, api -> notLed(api, first));
         // The leases are renewed every two seconds, so their first reading precedes the other checks.
+        var firstRead = progress.time().nanos();
         var unused = Progress.probe(leaders);
         // Mirror pods are not consulted: the kubelet can publish them two minutes late. See decision 33.
         progress.await(
@@ -118,6 +123,9 @@ public final class CheckControlPlane implements HostStep<CheckControlPlane.Input
                 "etcd on " + node,
                 LIMIT,
                 () -> EtcdHealth.problem(context, List.of(context.input().target()), all));
+        if (progress.time().nanos() - firstRead > RECENT.toNanos()) {
+            first.clear();
+        }
         progress.await("leader election", LIMIT, leaders);
         return new StepResult(
                 false,

@@ -24,7 +24,8 @@ both() {
   printf '%s\t%s\t%s\n' "$1" "${figures[@]}"
 }
 
-with_addons() { echo 'addons: {path: addons}'; }
+# In batches of one, the gates of a replacement would take an hour.
+settings() { printf '%s\n' 'addons: {path: addons}' 'upgrade: {maxUnavailable: 25%}'; }
 
 # write_inputs TENTHS of the large installation
 write_inputs() {
@@ -34,8 +35,8 @@ write_inputs() {
   for ((n = 0; n < 50 * $1; n++)); do
     echo "{apiVersion: v1, kind: ConfigMap, metadata: {name: n$n, namespace: default}, data: {text: x$filler}}" >"addons/n$n.yaml"
   done
-  { manifest prod 1 $((50 * $1)) && with_addons; } >kubeone.yaml
-  { manifest prod 2 $((50 * $1)) && with_addons; } >replaced.yaml
+  { manifest prod 1 $((50 * $1)) && settings; } >kubeone.yaml
+  { manifest prod 2 $((50 * $1)) && settings; } >replaced.yaml
   printf '%s\n' 'apiVersion: kubeone.k8c.io/v1beta2' 'kind: KubeOneFleet' 'name: all' 'waves:' '  - name: all' '    concurrency: 10' '    clusters:' >fleet.yaml
   for ((n = 1; n < 10 * $1; n++)); do
     manifest "c$n" $((n + 2)) 1 >"fleet/c$n.yaml"

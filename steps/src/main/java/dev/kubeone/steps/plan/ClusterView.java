@@ -43,6 +43,9 @@ public final class ClusterView {
     private final Predicate<String> included;
     private final List<Record> inspected;
 
+    /** Finding them compares every node with every host, and the steps of each host ask for them. */
+    private @Nullable List<HostView> leaving;
+
     /** @param included selects the hosts to include, by display name */
     private ClusterView(
             DesiredCluster desired,
@@ -223,16 +226,16 @@ public final class ClusterView {
 
     /** Returns the manifest together with the reachable hosts that leave, for files that list all hosts of the cluster. */
     public KubeOneCluster withLeavingHosts() {
-        var leaving = leaving().stream()
+        var byRole = leaving().stream()
                 .filter(host -> host.facts().reachable())
                 .collect(Collectors.partitioningBy(
                         HostView::controlPlane, Collectors.mapping(HostView::config, Collectors.toList())));
         var workers = Stream.concat(
-                manifest().staticWorkers().hosts().stream(), leaving.getOrDefault(false, List.of()).stream());
+                manifest().staticWorkers().hosts().stream(), byRole.getOrDefault(false, List.of()).stream());
         return manifest().toBuilder()
                 .staticWorkers(new StaticWorkers(workers.toList()))
                 .build()
-                .withMoreControlPlanes(leaving.getOrDefault(true, List.of()));
+                .withMoreControlPlanes(byRole.getOrDefault(true, List.of()));
     }
 
     /** Returns the control plane hosts that this view excludes because they have not joined yet. */
@@ -291,10 +294,13 @@ public final class ClusterView {
         if (!desired.options().removeHosts()) {
             return List.of();
         }
-        return unlisted().hosts().stream()
-                .filter(host -> facts.host(host.displayName()).isPresent())
-                .map(this::leaving)
-                .toList();
+        if (leaving == null) {
+            leaving = unlisted().hosts().stream()
+                    .filter(host -> facts.host(host.displayName()).isPresent())
+                    .map(this::leaving)
+                    .toList();
+        }
+        return leaving;
     }
 
     /** Uses the Node through which the host was found, regardless of which machine now has that address. */

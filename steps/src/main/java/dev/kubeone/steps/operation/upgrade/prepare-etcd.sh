@@ -36,11 +36,13 @@ extend_log_early() {
 # require_late_snapshot: without a snapshot, etcd 3.6 replays the entry that set the cluster version to 3.5, takes it for a
 # downgrade, and saves the voters of that time as the current ones. etcd writes a snapshot only after 10,000 entries.
 require_late_snapshot() {
+  local said
   if has_late_snapshot; then return 0; fi
   echo "adding empty entries to etcd's log until the member writes a snapshot"
-  interval=0.05 wait_until 600 "a snapshot of etcd's log" extend_log ||
-    fail "etcd has not written a snapshot of its log, and etcd 3.6 would lose voters without one" \
-      "run kubeone-client etcd status, and check that --snapshot-count is 10000, then retry"
+  if interval=0.05 wait_until 600 "a snapshot of etcd's log" extend_log; then return 0; fi
+  said=$(extend_log 2>&1 >/dev/null | tail -1) || true
+  fail "etcd has not written a snapshot of its log, and etcd 3.6 would lose voters without one${said:+: $said}" \
+    "run kubeone-client etcd status, and check that --snapshot-count is 10000, then retry"
 }
 
 # make_room_for_copy: deletes the copies of earlier upgrades, which a healthy member does not need.

@@ -72,6 +72,7 @@ final class StepHarness {
     private final SkippedTime time = new SkippedTime();
     private final Set<String> proven = new TreeSet<>();
     private final Map<String, StringBuilder> reboots = new HashMap<>();
+    private final List<String> lines = new ArrayList<>();
     private final Path folder;
     private final SimulatedWorld world;
     private int runs = 1;
@@ -314,7 +315,12 @@ final class StepHarness {
         var services = SimulatedServices.of(world, backups());
         var observer = new HostObserver(world.hosts(), OsCatalog.shipped(), new StepClock(time));
         return Steps.named(step.name())
-                .run(new StepContext(input, services, time.progress(line -> {}), observer::diagnose));
+                .run(new StepContext(input, services, time.progress(lines::add), observer::diagnose));
+    }
+
+    /** Returns the progress that the steps have reported. */
+    List<String> lines() {
+        return lines;
     }
 
     BackupStore backups() {

@@ -64,7 +64,7 @@ public final class WorkflowJson {
         public Optional<Payload> toData(Object value) {
             var payload = undisturbed(() -> super.toData(value));
             return value instanceof RunStatus
-                    ? payload.map(data -> data.toBuilder()
+                    ? payload.map(data -> Compression.ifTooLarge(data).toBuilder()
                             .putMetadata(LargePayloads.INLINE, YES)
                             .build())
                     : payload;
@@ -72,7 +72,7 @@ public final class WorkflowJson {
 
         @Override
         public <T> T fromData(Payload content, Class<T> type, Type generic) {
-            return undisturbed(() -> super.fromData(content, type, generic));
+            return undisturbed(() -> super.fromData(Compression.undone(content), type, generic));
         }
 
         private static <T> T undisturbed(Func<T> work) {

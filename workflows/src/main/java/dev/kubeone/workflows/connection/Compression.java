@@ -9,7 +9,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Compresses a payload that cannot be offloaded and would exceed the server's limit, such as the status of a run with 9,000 steps.
+ * Compresses a payload that cannot be offloaded and would exceed the server's limit, such as the status of a run with 7,000 steps.
  * The server would terminate that run when it completes.
  */
 final class Compression {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Bundles whose packages and images are a few bytes each. */
@@ -27,6 +28,13 @@ public final class ExampleBundle {
 
     /** Writes a bundle with what the manifest needs, also on its way from the old release. */
     public static KubeOneCluster bundled(KubeOneCluster manifest, String old, String system, Path folder)
+            throws IOException {
+        return bundled(manifest, old, system, folder, UnaryOperator.identity());
+    }
+
+    /** @param instead returns the image that the bundle has in place of a needed one */
+    static KubeOneCluster bundled(
+            KubeOneCluster manifest, String old, String system, Path folder, UnaryOperator<String> instead)
             throws IOException {
         var blobs = new BlobDirectory(Files.createDirectories(folder.resolve("blobs")));
         var desired = new StepHarness(folder.resolve("hosts"))
@@ -38,7 +46,7 @@ public final class ExampleBundle {
                 NeededImages.of(desired, release -> Optional.empty()).names());
         names.addAll(NeededImages.ofRelease(manifest, old));
         var images = new ArrayList<BundleContents.Image>();
-        for (var image : names) {
+        for (var image : names.stream().map(instead).distinct().toList()) {
             var blob = blobs.add(image.getBytes(UTF_8));
             images.add(new BundleContents.Image(image, "manifest", blob, Map.of("amd64", List.of(blob))));
         }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Checks, before any change, that a run can finish without a download. */
 public final class BundleGuards {
-    private static final String CREATE = "run kubeone-client bundle create and update packageSources.bundle.digest";
+    static final String CREATE = "run kubeone-client bundle create and update packageSources.bundle.digest";
     private static final int SHOWN = 5;
 
     /** An image is staged, stored and unpacked to about twice its size. A package is stored and unpacked to three times its size. */

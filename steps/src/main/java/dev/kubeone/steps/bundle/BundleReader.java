@@ -2,6 +2,7 @@ package dev.kubeone.steps.bundle;
 
 import dev.kubeone.hosts.HostException;
 import dev.kubeone.hosts.Hosts;
+import dev.kubeone.manifests.bundle.BundleContents;
 import dev.kubeone.manifests.bundle.BundleFile;
 import dev.kubeone.model.failure.Failure;
 import dev.kubeone.model.failure.OperatorException;
@@ -39,9 +40,17 @@ public record BundleReader(Hosts hosts) {
             return marked.inspecting(new BundleFacts(
                     Problem.of(e.failure().why(), e.failure().next()), BundleFacts.NO_IMAGES, Map.of(), Map.of()));
         }
+        var contents = bundle.contents();
+        var held = new BundledComponents(view, contents).held();
         var needed = NeededImages.of(
-                view.desired(), release -> bundle.contents().chart(release).map(chart -> bundle.bytes(chart.blob())));
-        return withStocks(view.inspecting(bundle.contents()), hostsOf(view), needed);
+                view.desired(),
+                release -> contents.chart(release).map(chart -> bundle.bytes(chart.blob())),
+                held.reasons().keySet());
+        // Only the release that has created the bundle knows which of its images the held components run.
+        var all = held.reasons().isEmpty()
+                ? needed
+                : needed.and(contents.images().stream().map(BundleContents.Image::name));
+        return withStocks(view.inspecting(contents).inspecting(held), hostsOf(view), all);
     }
 
     /** The bundle's file is not on this machine. */

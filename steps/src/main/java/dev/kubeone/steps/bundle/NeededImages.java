@@ -1,10 +1,12 @@
 package dev.kubeone.steps.bundle;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kubeone.catalog.components.Component;
 import dev.kubeone.catalog.objects.KubeObject;
 import dev.kubeone.catalog.releases.KubernetesReleases;
 import dev.kubeone.manifests.images.ClusterImage;
 import dev.kubeone.manifests.images.ClusterImages;
+import dev.kubeone.model.components.WantedComponents;
 import dev.kubeone.model.manifest.HelmRelease;
 import dev.kubeone.model.manifest.ImageNames;
 import dev.kubeone.model.manifest.KubeOneCluster;
@@ -31,14 +33,24 @@ public record NeededImages(List<String> names, List<String> alwaysPulled) {
 
     /** @param charts see {@link ReleaseCharts#objects} */
     public static NeededImages of(DesiredCluster desired, Function<HelmRelease, Optional<byte[]>> charts) {
+        return of(desired, charts, Set.of());
+    }
+
+    /** @param held the built-in components to leave out */
+    static NeededImages of(DesiredCluster desired, Function<HelmRelease, Optional<byte[]>> charts, Set<String> held) {
         var manifest = desired.manifest();
         var names = new TreeSet<>(ofRelease(manifest, manifest.versions().kubernetes()));
         ClusterImages.of(manifest).forEach(image -> names.add(ImageNames.fullName(image.image())));
+        WantedComponents.of(manifest).stream()
+                .filter(component -> held.contains(component.name()))
+                .flatMap(component -> of(component, manifest))
+                .forEach(names::remove);
         Stream.ofNullable(manifest.packageSources().bundle())
                 .flatMap(bundle -> bundle.images().stream())
                 .forEach(image -> names.add(ImageNames.fullName(image)));
         var always = new TreeSet<String>();
         var components = desired.components().of(manifest, desired.files()).stream()
+                .filter(set -> set.own() || !held.contains(set.name()))
                 .flatMap(set -> set.objects().stream())
                 .map(KubeObject::tree);
         Stream.concat(components, ReleaseCharts.objects(desired, charts).stream())
@@ -50,6 +62,12 @@ public record NeededImages(List<String> names, List<String> alwaysPulled) {
                         () -> always.add(object.path("kind").asText() + " "
                                 + object.at("/metadata/name").asText())));
         return new NeededImages(List.copyOf(names), List.copyOf(always));
+    }
+
+    static Stream<String> of(Component component, KubeOneCluster manifest) {
+        var registry = manifest.registryConfiguration().overwriteRegistry();
+        return component.images(manifest.versions().kubernetes(), registry).values().stream()
+                .map(ImageNames::fullName);
     }
 
     /** Returns the images of Kubernetes itself, which are all that an upgrade needs of a release that it passes through. */

@@ -1,8 +1,10 @@
 package dev.kubeone.steps.packages;
 
 import dev.kubeone.model.plan.PlannedStep;
+import dev.kubeone.model.plan.Subject;
 import dev.kubeone.steps.kubeadm.ProgramFlags;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HeldComponents;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.scripts.Script;
 import dev.kubeone.steps.step.Does;
@@ -43,6 +45,8 @@ public final class PullImages implements HostScript<PullImages.Inputs> {
     /** Images of pods that run on every node, except those that would reveal a referenced value in the plan. */
     private static String onEveryNode(ClusterView view) {
         var pods = view.components().stream()
+                .filter(set ->
+                        HeldComponents.of(view, Subject.component(set.name())).isEmpty())
                 .flatMap(set -> set.objects().stream())
                 .filter(object -> object.kind().equals("DaemonSet"))
                 .toList();

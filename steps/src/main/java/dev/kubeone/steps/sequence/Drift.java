@@ -13,6 +13,7 @@ import dev.kubeone.steps.index.FeatureIndex;
 import dev.kubeone.steps.operation.OutlineBuilder;
 import dev.kubeone.steps.operation.Phase;
 import dev.kubeone.steps.plan.ClusterView;
+import dev.kubeone.steps.plan.HeldComponents;
 import dev.kubeone.steps.plan.HostView;
 import dev.kubeone.steps.step.ClusterStep;
 import dev.kubeone.steps.step.HostStep;
@@ -162,7 +163,16 @@ public final class Drift {
 
     private void cluster(OutlineBuilder.LaneBuilder lane, DriftKind kind, ClusterStep<?> step) {
         var needed = step.all(view);
-        needed.forEach(each -> lane.add(fix(kind, Optional.of(each), PlannedStep.CLUSTER, step.title())));
+        needed.forEach(each -> HeldComponents.of(view, each.subject())
+                .ifPresentOrElse(
+                        why -> outline.found(Finding.of(
+                                each.id(),
+                                kind,
+                                each.host(),
+                                List.of(Difference.because(why.why())),
+                                why.next(),
+                                FindingTimes.since(view, each.id()))),
+                        () -> lane.add(fix(kind, Optional.of(each), PlannedStep.CLUSTER, step.title()))));
         if (needed.isEmpty() && step.wanted(view)) {
             outline.kept(PlannedStep.CLUSTER, step.title());
         }

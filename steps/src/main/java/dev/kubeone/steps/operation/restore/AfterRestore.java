@@ -1,5 +1,6 @@
 package dev.kubeone.steps.operation.restore;
 
+import dev.kubeone.manifests.bundle.BundleContents;
 import dev.kubeone.model.backup.Backup;
 import dev.kubeone.model.facts.ApiFacts;
 import dev.kubeone.model.facts.ClusterFacts;
@@ -7,6 +8,7 @@ import dev.kubeone.model.facts.FormerHosts;
 import dev.kubeone.model.plan.Difference;
 import dev.kubeone.model.plan.PlannedStep;
 import dev.kubeone.model.plan.Subject;
+import dev.kubeone.steps.bundle.BundledComponents;
 import dev.kubeone.steps.controlplane.CheckComponents;
 import dev.kubeone.steps.dns.RestoreAddons;
 import dev.kubeone.steps.endpoint.PreviousEndpoints;
@@ -26,11 +28,13 @@ import dev.kubeone.steps.restore.UpdateRestoredObjects;
 import dev.kubeone.steps.rotation.PublishCa;
 import dev.kubeone.steps.rotation.RestartWorkloads;
 import dev.kubeone.steps.sequence.AfterOutage;
+import dev.kubeone.steps.snapshots.SnapshotObjects;
 import dev.kubeone.steps.step.Need;
 import dev.kubeone.steps.versions.VersionGuards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reconciles restored objects with hosts that have moved on since the backup: their CAs, endpoint, version and Nodes. */
@@ -49,7 +53,10 @@ final class AfterRestore {
                     .add(update.planned(view, first, new RestoredNodes(view, point(view)).deleted()))
                     .add(publish.planned(first)
                             .filter(any -> point(view).lineage().otherCas()))
-                    .add(grownPodNetwork(view).toList());
+                    .add(Stream.concat(grownPodNetwork(view), notBundled(view))
+                            .distinct()
+                            .flatMap(name -> applyAgain(view, name))
+                            .toList());
         });
     }
 
@@ -119,12 +126,18 @@ final class AfterRestore {
     }
 
     /** The backup's pod network would reject the nodes in the part that was added later. */
-    private static Stream<PlannedStep> grownPodNetwork(ClusterView view) {
+    private static Stream<String> grownPodNetwork(ClusterView view) {
         var network = view.manifest().clusterNetwork();
         return point(view).manifest().stream()
                 .filter(then -> network.growsFrom(then.clusterNetwork().podSubnets()))
-                .flatMap(any -> network.cni().named().stream())
-                .flatMap(name -> applyAgain(view, name));
+                .flatMap(any -> network.cni().named().stream());
+    }
+
+    /** The backup's version of a component could not start without its images. */
+    private static Stream<String> notBundled(ClusterView view) {
+        var restored = point(view).objects().map(SnapshotObjects::images).orElse(Set.of());
+        return view.inspected(BundleContents.class).stream()
+                .flatMap(contents -> new BundledComponents(view, contents).otherThan(restored));
     }
 
     /** Applies a component as in a new cluster. */

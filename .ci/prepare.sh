@@ -63,7 +63,8 @@ if runs EverydayChainE2E CaRotationE2E; then lab/lab mirror-component canal || n
 if runs RescueE2E; then lab/lab mirror "${old_versions[@]}" "${default_versions[@]}" "${between_versions[@]}" "$readme_version" "$newest_version"; fi
 if runs AdoptedChainE2E; then lab/lab mirror-security; fi
 if runs TakeoverE2E && [[ -n ${KUBEONE_ORIGINAL:-} ]]; then lab/lab mirror-kubeone; fi
-if runs AwsDemoE2E; then lab/lab mirror "${between_versions[-1]}" "$readme_version"; fi
+if runs AwsDemoE2E MigrationE2E; then lab/lab mirror "${between_versions[-1]}"; fi
+if runs AwsDemoE2E; then lab/lab mirror "$readme_version"; fi
 if runs AwsDemoE2E MachinesE2E ClusterApiE2E; then lab/lab mirror-cloud; fi
 if runs ClusterApiE2E; then lab/lab mirror-cluster-api; fi
 if runs ConformanceE2E; then lab/lab mirror-conformance; fi

@@ -16,14 +16,14 @@ public final class LabBundle {
 
     /** Creates the manifest's bundle and pins it. Returns the output. */
     public static String create(ChangingCluster cluster, String... flags) {
+        return create(Checkout.CLIENT, cluster, flags);
+    }
+
+    static String create(Path client, ChangingCluster cluster, String... flags) {
         Program.run(Map.of(), Checkout.ROOT.resolve("lab/lib/temporal.sh").toString(), "publish")
                 .mustSucceed();
         var command = Stream.of(
-                Checkout.CLIENT.toString(),
-                "bundle",
-                "create",
-                "-m",
-                cluster.manifest().toString());
+                client.toString(), "bundle", "create", "-m", cluster.manifest().toString());
         var output = Program.run(
                         environment(cluster),
                         Stream.concat(command, Stream.of(flags)).toArray(String[]::new))

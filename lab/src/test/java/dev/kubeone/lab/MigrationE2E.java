@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kubeone.steps.render.Yaml;
 import dev.kubeone.testing.Tier;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,62 +16,68 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Continues with a cluster, its schedules, a backup and an unencrypted snapshot of the previous release. The cluster has kubelet settings, and its API servers need a file of the user. */
+/**
+ * Continues with a cluster that the previous release has installed and upgraded, and with its bundle, open run, schedules, backup and snapshot.
+ * The cluster is behind an air gap and has kubelet settings, and its API servers need a file of the user.
+ */
 @OnLabHosts.HighlyAvailable
 @Isolated("it measures availability")
 @Tag(Tier.RELEASE)
 class MigrationE2E {
     private static final String PREVIOUS_RELEASE = "75c26e06";
 
-    private static final String KUBERNETES = "1.33.4";
-    private static final String NEXT_KUBERNETES = "1.34.3";
+    private static final String INSTALLED = "1.33.4";
+    private static final String UPGRADED = "1.34.3";
+    private static final String NEXT = "1.35.4";
+    private static final int DIFFERS = 10;
+    private static final String DNS_CACHE_READY = "-n kube-system rollout status daemonset/node-local-dns --timeout=2m";
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
     private static final String SETTINGS = """
             controlPlaneComponents: {apiServer: {flags: {authentication-config: %s}}}
             kubeletConfig:
               kubeReserved: {cpu: 50m}
               extraConfig: {serializeImagePulls: false, maxOpenFiles: 500000}
+            packageSources:
+              bundle: {file: older.bundle, systems: [debian-bookworm], images: ["docker.io/library/busybox:1.35"]}
             """.formatted(FILE);
     private static final String KUBELET_STARTS = "journalctl -o cat _PID=1 UNIT=kubelet.service | grep -c ^Started";
     private static final String OTHER_PROCESSES = "pgrep -x 'containerd|etcd|kube-apiserver|kube-proxy'";
 
     @Test
-    void itIsMigratedUpgradedRestoredAndRecovered() {
+    void itIsMigratedRecoveredRestoredAndUpgraded() {
         var released = Checkout.released(PREVIOUS_RELEASE);
         try (var lab = new LabCluster(new LabHosts(3, 1), Map.of(), released)) {
-            var cluster = install(lab);
+            var cluster = install(lab, released.resolve("kubeone-client"));
             var data = new RestoredCluster(lab, cluster.manifest());
             data.writeData();
-            // The worker stores an imported snapshot in the same way as that of an upgrade.
-            var file = lab.folder().resolve("etcd.db").toString();
-            data.client("etcd", "snapshot", file).mustSucceed();
-            data.client("restore", "--dry-run", "--file", file).mustSucceed();
+            cluster.version(UPGRADED);
+            cluster.repair("upgraded by the previous release");
             var snapshot = latest(data);
             data.client("backup", "create").mustSucceed();
             var backup = latest(data);
-            assertThat(snapshot).startsWith("imported-").isNotEqualTo(backup);
+            assertThat(snapshot).isNotEqualTo(backup);
 
             data.client("schedule", "create", "--every", "300d", "--fix", "labels,addons")
                     .mustSucceed();
             data.client("backup", "schedule", "create", "--every", "300d").mustSucceed();
 
-            lab.upgradeProduct();
+            upgradeProductDuringRun(lab, cluster);
             migrate(lab, cluster);
+            recover(lab, cluster);
+
+            cluster.version(NEXT);
+            LabBundle.create(cluster, "--from", UPGRADED);
+            cluster.version(UPGRADED);
+            System.out.println(cluster.repair("components updated"));
             fireSchedules(lab, cluster);
 
-            cluster.version(NEXT_KUBERNETES);
-            assertThat(cluster.repair("upgraded")).contains("upgrade to Kubernetes " + NEXT_KUBERNETES);
-            assertKubelets(cluster);
+            // An API server reads the data of only one earlier release.
+            restore(cluster, data, snapshot, UPGRADED);
+            cluster.version(NEXT);
+            assertThat(cluster.repair("upgraded")).contains("upgrade to Kubernetes " + NEXT);
+            restore(cluster, data, backup, NEXT);
 
-            for (var name : List.of(snapshot, backup)) {
-                data.diverge();
-                data.client("restore", "-y", name).mustSucceed();
-                data.assertRestored();
-                assertThat(cluster.kubectl("version")).contains("Server Version: v" + NEXT_KUBERNETES);
-                assertKubelets(cluster);
-            }
-
-            recover(lab, cluster);
+            assertThat(lab.attemptsAcrossAirGap()).isEmpty();
         }
     }
 
@@ -82,13 +89,17 @@ class MigrationE2E {
                 .asText();
     }
 
-    private static ChangingCluster install(LabCluster lab) {
+    private static ChangingCluster install(LabCluster lab, Path client) {
         var hosts = lab.hosts();
         var cluster = new ChangingCluster(lab, "older", hosts.manifest("older"), "");
         cluster.use(hosts.manifest("older"));
-        cluster.version(KUBERNETES);
         cluster.change(SETTINGS);
         cluster.changeHosts("kubelet: {maxPods: 120}");
+        cluster.version(UPGRADED);
+        LabBundle.create(client, cluster, "--from", INSTALLED);
+        lab.openAirGap();
+
+        cluster.version(INSTALLED);
         cluster.controlPlanes.forEach(host -> hosts.onHost(
                 host,
                 "printf 'apiVersion: apiserver.config.k8s.io/v1beta1\\nkind: AuthenticationConfiguration\\n# %s\\n' $(hostname) | install -D /dev/stdin "
@@ -98,7 +109,23 @@ class MigrationE2E {
         return cluster;
     }
 
-    /** The first apply writes the record, and restarts nothing. */
+    /** The previous release's client waits for its run, which this build's worker finishes. */
+    private static void upgradeProductDuringRun(LabCluster lab, ChangingCluster cluster) {
+        cluster.change("controlPlaneComponents: {apiServer: {flags: {event-ttl: 2h}}}");
+        var starts = new StepStarts(lab);
+        try (var client = lab.startApply(cluster.manifest())) {
+            UpgradedCluster.await(
+                    client, "the first API server", () -> starts.next().contains("ConfigureApiServer"));
+            lab.killWorker();
+            lab.upgradeProduct();
+            assertThat(client.await(Duration.ofMinutes(10)).mustExit(DIFFERS).output())
+                    .contains("the cluster still differs from the manifest");
+        }
+        cluster.controlPlanes.forEach(host ->
+                assertThat(lab.hosts().onHost(host, "pgrep -ax kube-apiserver")).contains("--event-ttl=2h"));
+    }
+
+    /** The first apply writes the record, and restarts no process of a host or of the control plane. */
     private static void migrate(LabCluster lab, ChangingCluster cluster) {
         var hosts = lab.hosts();
 
@@ -106,7 +133,7 @@ class MigrationE2E {
         var processes = onEach(hosts, OTHER_PROCESSES);
 
         try (var probe = new ApiProbe(hosts, 10)) {
-            System.out.println(cluster.repair("migrated"));
+            applyWithOldBundle(lab, cluster);
             System.out.println("migration: " + probe.summary());
             assertThat(probe.failed())
                     .as("load balancer log:%n%s", hosts.balancerLog())
@@ -120,9 +147,33 @@ class MigrationE2E {
                 .hasSize(16);
         assertThat(onEach(hosts, OTHER_PROCESSES)).isEqualTo(processes);
         assertKubelets(cluster);
-        lab.client("drift", "-m", cluster.manifest().toString()).mustSucceed();
         cluster.controlPlanes.forEach(
                 host -> assertThat(hosts.onHost(host, "pgrep -ax etcd")).contains("--initial-cluster-state=existing"));
+    }
+
+    /** Only the update of the DNS cache remains, whose image the previous release's bundle lacks. */
+    private static void applyWithOldBundle(LabCluster lab, ChangingCluster cluster) {
+        System.out.println(cluster.apply().mustExit(DIFFERS).output());
+        cluster.assertMembers();
+        cluster.kubectl(DNS_CACHE_READY);
+        var plan = lab.client("plan", "-o", "json", "-m", cluster.manifest().toString())
+                .json();
+        assertThat(plan.required("stages")).isEmpty();
+        assertThat(plan.required("findings"))
+                .singleElement()
+                .asString()
+                .contains("nodelocaldns is not updated", "bundle create");
+    }
+
+    /** The backup has the previous release's components, which the next apply updates unless the restore had to. */
+    private static void restore(ChangingCluster cluster, RestoredCluster data, String name, String version) {
+        data.diverge();
+        System.out.println(data.client("restore", "-y", name).mustSucceed().output());
+        data.assertUndone();
+        cluster.kubectl(DNS_CACHE_READY);
+        assertThat(cluster.kubectl("version")).contains("Server Version: v" + version);
+        assertKubelets(cluster);
+        System.out.println(cluster.repair("after the restore"));
     }
 
     /** The scheduled backup has the cluster's ID, and the key that the previous release has generated. */
@@ -191,7 +242,7 @@ class MigrationE2E {
                         "-m",
                         cluster.manifest().toString())
                 .mustSucceed();
-        cluster.repair("rejoined");
+        applyWithOldBundle(lab, cluster);
 
         assertThat(hosts.onHost(hosts.controlPlane(2), "cat " + FILE)).contains(hosts.controlPlane(2));
         assertThat(hosts.onHost(hosts.controlPlane(3), "cat " + FILE)).contains(hosts.controlPlane(1));

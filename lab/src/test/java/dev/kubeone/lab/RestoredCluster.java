@@ -75,12 +75,16 @@ public final class RestoredCluster {
     }
 
     /** Asserts that {@link #diverge} was undone, in the API and on the worker. */
-    public void assertRestored() {
+    void assertUndone() {
         assertData(controlPlane);
         assertThat(kubectl("get configmap/after pod/ghost --ignore-not-found")).isEmpty();
         Awaitility.await("the ghost pod to be stopped")
                 .atMost(Duration.ofSeconds(90))
                 .until(() -> !ghostRuns());
+    }
+
+    public void assertRestored() {
+        assertUndone();
         assertNothingToDo();
     }
 

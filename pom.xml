@@ -4,7 +4,7 @@
 
   <groupId>dev.kubeone</groupId>
   <artifactId>kubeone-temporal</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
 
   <name>KubeOne on Temporal</name>

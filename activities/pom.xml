@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.kubeone</groupId>
     <artifactId>kubeone-temporal</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>activities</artifactId>
   <description>Doing: the Kubernetes API, object storage, notices, and steps as Temporal activities</description>

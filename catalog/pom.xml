@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.kubeone</groupId>
     <artifactId>kubeone-temporal</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>catalog</artifactId>
   <description>What differs by Kubernetes release, OS family, provider or component: data, and the records that read it</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.kubeone</groupId>
     <artifactId>kubeone-temporal</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>testing</artifactId>
   <description>What the tests of all modules share: tiers, the Temporal server and the test log</description>

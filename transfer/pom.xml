@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.kubeone</groupId>
     <artifactId>kubeone-temporal</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>transfer</artifactId>
   <description>HTTP with its proxies and CAs, registries, and file stores in a directory or in S3</description>

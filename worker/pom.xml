@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.kubeone</groupId>
     <artifactId>kubeone-temporal</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>worker</artifactId>
   <description>The worker process: configuration, wiring, metrics</description>

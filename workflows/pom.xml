@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.kubeone</groupId>
     <artifactId>kubeone-temporal</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>workflows</artifactId>
   <description>Workflow and activity contracts, orchestration, messages, and the one way to a Temporal server</description>

@@ -1,5 +1,5 @@
 apiVersion: v2
 name: kubeone-worker
 description: Workers of KubeOne on Temporal, for an existing Temporal server
-version: 0.6.0
-appVersion: 0.6.0
+version: 0.7.0
+appVersion: 0.7.0

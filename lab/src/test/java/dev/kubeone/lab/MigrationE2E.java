@@ -156,8 +156,11 @@ class MigrationE2E {
         System.out.println(cluster.apply().mustExit(DIFFERS).output());
         cluster.assertMembers();
         cluster.kubectl(DNS_CACHE_READY);
-        var plan = lab.client("plan", "-o", "json", "-m", cluster.manifest().toString())
-                .json();
+        var output = lab.client("plan", "-o", "json", "-m", cluster.manifest().toString())
+                .mustSucceed()
+                .output();
+        // Progress is on standard error, which the output includes.
+        var plan = Yaml.read(output.substring(output.indexOf('{'), output.lastIndexOf('}') + 1));
         assertThat(plan.required("stages")).isEmpty();
         assertThat(plan.required("findings"))
                 .singleElement()

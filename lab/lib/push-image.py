@@ -3,6 +3,7 @@
 and unpack those in a quarter of the time that gzip takes. containerd 1 reads such layers only with the media types of OCI.
 
 As in public registries, the tag names an index, which also lists 32-bit variants and an attestation. Those cannot run.
+Only Docker's official images have a variant for 386.
 
 Usage:  push-image.py ARCHIVE REGISTRY REPOSITORY:TAG…
 """
@@ -73,7 +74,7 @@ def main():
         repository, tag = reference.rsplit(":", 1)
         place = f"{registry}/v2/{repository}"
         entries = []
-        for platform in PLATFORMS:
+        for platform in PLATFORMS if repository.startswith("library/") else PLATFORMS[1:]:
             runs = platform["architecture"] == "amd64"
             settings = config if runs else json.dumps({**platform, "rootfs": {"type": "layers", "diff_ids": []}}).encode()
             manifest = {
@@ -82,7 +83,7 @@ def main():
                 "layers": [described("layer.v1.tar+zstd", push_blob(registry, repository, layer), layer) for layer in layers if runs],
             }
             entries.append({**push_manifest(place, manifest), "platform": platform})
-        entries[-1]["annotations"] = {"vnd.docker.reference.type": "attestation-manifest", "vnd.docker.reference.digest": entries[1]["digest"]}
+        entries[-1]["annotations"] = {"vnd.docker.reference.type": "attestation-manifest", "vnd.docker.reference.digest": entries[-3]["digest"]}
         push_manifest(place, {"mediaType": "application/vnd.oci.image.index.v1+json", "manifests": entries}, tag)
 
 

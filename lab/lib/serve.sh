@@ -28,7 +28,7 @@ load_images() {
   local archive reference targets said=
   mkdir -p "$state/pushed"
   for archive in "$cache"/images/*.tar; do
-    if [[ ! -e $archive || $state/pushed/${archive##*/}.index -nt $archive ]]; then continue; fi
+    if [[ ! -e $archive || $state/pushed/${archive##*/}.variants -nt $archive ]]; then continue; fi
     if [[ -z $said ]]; then say "loading images into the lab's registry (about 20 s the first time)"; fi
     said=1
     reference=$(tar -xOf "$archive" manifest.json | jq -r '.[0].RepoTags[0]')
@@ -42,7 +42,7 @@ load_images() {
       coredns/coredns:*) targets+=("${targets[0]#*/}") ;;
     esac
     "$lab/lib/push-image.py" "$archive" "http://127.0.0.1:$registry_port" "${targets[@]}"
-    touch "$state/pushed/${archive##*/}.index"
+    touch "$state/pushed/${archive##*/}.variants"
   done
 }
 

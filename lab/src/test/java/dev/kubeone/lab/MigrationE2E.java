@@ -38,7 +38,7 @@ class MigrationE2E {
               kubeReserved: {cpu: 50m}
               extraConfig: {serializeImagePulls: false, maxOpenFiles: 500000}
             packageSources:
-              bundle: {file: older.bundle, systems: [debian-bookworm], images: ["docker.io/library/busybox:1.35"]}
+              bundle: {file: older.bundle, systems: [debian-bookworm]}
             """.formatted(FILE);
     private static final String KUBELET_STARTS = "journalctl -o cat _PID=1 UNIT=kubelet.service | grep -c ^Started";
     private static final String OTHER_PROCESSES = "pgrep -x 'containerd|etcd|kube-apiserver|kube-proxy'";
@@ -66,6 +66,8 @@ class MigrationE2E {
             recover(lab, cluster);
 
             cluster.version(NEXT);
+            // The previous release cannot import this image, which has a 32-bit variant.
+            cluster.change("packageSources: {bundle: {images: ['docker.io/library/busybox:1.35']}}");
             LabBundle.create(cluster, "--from", UPGRADED);
             cluster.version(UPGRADED);
             System.out.println(cluster.repair("components updated"));

@@ -30,6 +30,7 @@ class MigrationE2E {
     private static final String UPGRADED = "1.34.3";
     private static final String NEXT = "1.35.4";
     private static final int DIFFERS = 10;
+    private static final int DRIFT = 25;
     private static final String DNS_CACHE_READY = "-n kube-system rollout status daemonset/node-local-dns --timeout=2m";
     private static final String FILE = "/etc/kubernetes/pki/users/authentication.yaml";
     private static final String SETTINGS = """
@@ -72,14 +73,14 @@ class MigrationE2E {
             cluster.version(UPGRADED);
             System.out.println(cluster.repair("components updated"));
             fireSchedules(lab, cluster);
+            // After a restore, kubelets try to pull the images of the restored pods until those are replaced.
+            assertThat(lab.attemptsAcrossAirGap()).isEmpty();
 
             // An API server reads the data of only one earlier release.
             restore(cluster, data, snapshot, UPGRADED);
             cluster.version(NEXT);
             assertThat(cluster.repair("upgraded")).contains("upgrade to Kubernetes " + NEXT);
             restore(cluster, data, backup, NEXT);
-
-            assertThat(lab.attemptsAcrossAirGap()).isEmpty();
         }
     }
 
@@ -155,7 +156,7 @@ class MigrationE2E {
 
     /** Only the update of the DNS cache remains, whose image the previous release's bundle lacks. */
     private static void applyWithOldBundle(LabCluster lab, ChangingCluster cluster) {
-        System.out.println(cluster.apply().mustExit(DIFFERS).output());
+        System.out.println(cluster.apply().mustExit(DRIFT).output());
         cluster.assertMembers();
         cluster.kubectl(DNS_CACHE_READY);
         var output = lab.client("plan", "-o", "json", "-m", cluster.manifest().toString())

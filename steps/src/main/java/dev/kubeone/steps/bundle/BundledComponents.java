@@ -29,7 +29,7 @@ public record BundledComponents(ClusterView view, BundleContents contents) {
                         component -> new Problem(
                                 component.name() + " is not updated, because the bundle lacks "
                                         + String.join(", ", lacking(component)),
-                                BundleGuards.CREATE))));
+                                "update it, after you " + BundleGuards.CREATE))));
     }
 
     /** Returns the components whose bundled version is not the one in a backup that uses these images. */

@@ -160,7 +160,7 @@ class MigrationE2E {
         cluster.assertMembers();
         cluster.kubectl(DNS_CACHE_READY);
         var output = lab.client("plan", "-o", "json", "-m", cluster.manifest().toString())
-                .mustSucceed()
+                .mustExit(DRIFT)
                 .output();
         // Progress is on standard error, which the output includes.
         var plan = Yaml.read(output.substring(output.indexOf('{'), output.lastIndexOf('}') + 1));

@@ -63,6 +63,8 @@ class MigrationE2E {
             data.client("backup", "schedule", "create", "--every", "300d").mustSucceed();
 
             upgradeProductDuringRun(lab, cluster);
+            // Clears the record, because the previous release's upgrade probes with an image that the hosts lack.
+            lab.openAirGap();
             migrate(lab, cluster);
             recover(lab, cluster);
 

@@ -14,6 +14,7 @@ import dev.kubeone.model.plan.Subject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,14 @@ class EarlierBundleTest {
 
     private void install() throws IOException {
         var manifest = ExampleBundle.bundled(cluster(1, 1450), VERSION, "debian-bookworm", folder.resolve("first"));
-        harness.runAll(manifest, harness.plan(RunKind.INSTALL, manifest, ALL));
+        var steps = harness.plan(RunKind.INSTALL, manifest, ALL).steps();
+        harness.runAll(manifest, steps.map(EarlierBundleTest::withEarlierImages).toList());
+    }
+
+    private static PlannedStep withEarlierImages(PlannedStep step) {
+        var inputs = new HashMap<>(step.inputs());
+        inputs.computeIfPresent("INDEX", (name, index) -> index.replaceAll("quay.io/calico/[^\"]+", OLD));
+        return step.toBuilder().inputs(inputs).build();
     }
 
     private Plan apply(KubeOneCluster manifest, UnaryOperator<String> instead) throws IOException {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Verifies the manifest's bundle and reads what each host has of it. Without a bundle, only hosts that once had one are read. */
@@ -30,7 +31,7 @@ public record BundleReader(Hosts hosts) {
             var former = view.servingHosts().stream()
                     .filter(host -> host.facts().files().containsKey(HostStock.MARKER))
                     .toList();
-            return former.isEmpty() ? view : withStocks(view, former, BundleFacts.NO_IMAGES);
+            return former.isEmpty() ? view : view.inspecting(stocks(view, former));
         }
         BundleFile bundle;
         try {
@@ -41,7 +42,10 @@ public record BundleReader(Hosts hosts) {
                     Problem.of(e.failure().why(), e.failure().next()), BundleFacts.NO_IMAGES, Map.of(), Map.of()));
         }
         var contents = bundle.contents();
-        var held = new BundledComponents(view, contents).held();
+        var bundled = view.inspecting(contents);
+        var read = stocks(bundled, hostsOf(view));
+        var onHosts = read.stocks().values().stream().flatMap(stock -> stock.images().keySet().stream());
+        var held = new BundledComponents(view, contents).held(onHosts.collect(Collectors.toSet()));
         var needed = NeededImages.of(
                 view.desired(),
                 release -> contents.chart(release).map(chart -> bundle.bytes(chart.blob())),
@@ -50,7 +54,8 @@ public record BundleReader(Hosts hosts) {
         var all = held.reasons().isEmpty()
                 ? needed
                 : needed.and(contents.images().stream().map(BundleContents.Image::name));
-        return withStocks(view.inspecting(contents).inspecting(held), hostsOf(view), all);
+        return bundled.inspecting(held)
+                .inspecting(new BundleFacts(Optional.empty(), all, read.stocks(), read.unknown()));
     }
 
     /** The bundle's file is not on this machine. */
@@ -63,7 +68,7 @@ public record BundleReader(Hosts hosts) {
 
     private record Reading(String host, Optional<HostStock> stock, Optional<Problem> problem) {}
 
-    private ClusterView withStocks(ClusterView view, List<HostView> all, NeededImages needed) {
+    private BundleFacts stocks(ClusterView view, List<HostView> all) {
         var asked =
                 all.stream().filter(host -> host.observed() && host.supported()).toList();
         var stocks = new TreeMap<String, HostStock>();
@@ -78,7 +83,7 @@ public record BundleReader(Hosts hosts) {
             throw new HostException(
                     HostException.Kind.UNREACHABLE, "", "checking the hosts was interrupted", "retry", e);
         }
-        return view.inspecting(new BundleFacts(Optional.empty(), needed, stocks, unknown));
+        return new BundleFacts(Optional.empty(), BundleFacts.NO_IMAGES, stocks, unknown);
     }
 
     private Reading read(ClusterView view, HostView host) {

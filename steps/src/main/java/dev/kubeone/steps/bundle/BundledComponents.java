@@ -17,13 +17,18 @@ import java.util.stream.Stream;
 /** Compares the versions of the built-in components with a bundle, which another release may have created. */
 public record BundledComponents(ClusterView view, BundleContents contents) {
 
-    /** A running cluster keeps the components that the bundle has in another version, so that it can still be repaired. */
-    HeldComponents held() {
+    /**
+     * A running cluster keeps the components that it has from the bundle in another version, so that it can still be repaired.
+     *
+     * @param onHosts the images that the hosts have from bundles
+     */
+    HeldComponents held(Set<String> onHosts) {
         var api = view.facts().api();
         return new HeldComponents(WantedComponents.of(view.manifest()).stream()
                 .filter(any -> view.toInitialise().isEmpty() && !changesTheirSettings())
                 .filter(component -> !api.reachable() || api.components().contains(component.name()))
-                .filter(component -> lacking(component).stream().anyMatch(this::hasOtherVersion))
+                .filter(component -> lacking(component).stream().noneMatch(onHosts::contains))
+                .filter(component -> lacking(component).stream().anyMatch(image -> hasOtherVersion(onHosts, image)))
                 .collect(Collectors.toMap(
                         Component::name,
                         component -> new Problem(
@@ -65,9 +70,10 @@ public record BundledComponents(ClusterView view, BundleContents contents) {
                 .toList();
     }
 
-    private boolean hasOtherVersion(String image) {
-        return contents.images().stream()
-                .anyMatch(other -> repository(other.name()).equals(repository(image)));
+    private boolean hasOtherVersion(Set<String> onHosts, String image) {
+        return onHosts.stream()
+                .anyMatch(other -> repository(other).equals(repository(image))
+                        && contents.image(other).isPresent());
     }
 
     private static String repository(String image) {

@@ -67,11 +67,22 @@ class BundledComponentsTest {
     @ParameterizedTest
     @MethodSource("changes")
     void aComponentIsHeldUnlessItMustChange(Consumer<ObservedCluster> change) {
-        assertThat(bundle(EARLIER).held().reasons()).containsOnlyKeys("canal");
+        assertThat(bundle(EARLIER).held(Set.of(OLD)).reasons()).containsOnlyKeys("canal");
 
         change.accept(cluster);
 
-        assertThat(bundle(EARLIER).held().reasons()).isEmpty();
+        assertThat(bundle(EARLIER).held(Set.of(OLD)).reasons()).isEmpty();
+    }
+
+    @Test
+    void itIsNotHeldIfTheHostsHaveAnotherVersionThanTheBundle() {
+        var updated = NeededImages.of(cluster.view().desired(), release -> Optional.empty())
+                .and(Stream.of(OLD));
+
+        assertThat(bundle(EARLIER).held(Set.copyOf(updated.names())).reasons()).isEmpty();
+        assertThat(bundle(EARLIER).held(Set.of("quay.io/calico/node:v3.1.0")).reasons())
+                .isEmpty();
+        assertThat(bundle(EARLIER).held(Set.of()).reasons()).isEmpty();
     }
 
     @Test

@@ -41,6 +41,7 @@ class MigrationE2E {
             packageSources:
               bundle: {file: older.bundle, systems: [debian-bookworm]}
             """.formatted(FILE);
+    private static final String HOST_SETTINGS = "kubelet: {maxPods: 120}";
     private static final String KUBELET_STARTS = "journalctl -o cat _PID=1 UNIT=kubelet.service | grep -c ^Started";
     private static final String OTHER_PROCESSES = "pgrep -x 'containerd|etcd|kube-apiserver|kube-proxy'";
 
@@ -99,7 +100,7 @@ class MigrationE2E {
         var cluster = new ChangingCluster(lab, "older", hosts.manifest("older"), "");
         cluster.use(hosts.manifest("older"));
         cluster.change(SETTINGS);
-        cluster.changeHosts("kubelet: {maxPods: 120}");
+        cluster.changeHosts(HOST_SETTINGS);
         cluster.version(UPGRADED);
         LabBundle.create(client, cluster, "--from", INSTALLED);
         lab.openAirGap();
@@ -234,6 +235,7 @@ class MigrationE2E {
     private static void recover(LabCluster lab, ChangingCluster cluster) {
         var hosts = lab.hosts();
         cluster.reinstall(hosts.controlPlane(3));
+        cluster.changeHosts(HOST_SETTINGS);
         hosts.onHost(hosts.controlPlane(2), "systemctl stop kubelet; pkill -KILL -x etcd");
         Awaitility.await("the loss of quorum")
                 .atMost(Duration.ofMinutes(1))

@@ -24,13 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
 class EarlierBundleTest {
     private static final String VERSION = "1.34.4";
     private static final String OLD = "quay.io/calico/node:v3.0.0";
-    private static final UnaryOperator<String> EARLIER = image -> image.contains("/calico/") ? OLD : image;
     private static final RunOptions ALL = RunOptions.NONE.withFix(EnumSet.allOf(DriftKind.class));
 
     @TempDir
     private Path folder;
 
     private StepHarness harness;
+
+    private static String earlier(String image) {
+        return image.contains("/calico/") ? OLD : image;
+    }
 
     @BeforeEach
     void createHosts() {
@@ -69,7 +72,7 @@ class EarlierBundleTest {
     void aHostJoinsWithTheBundlesImagesAndTheUpdateIsReported() throws IOException {
         install();
 
-        var plan = apply(cluster(2, 1400), EARLIER);
+        var plan = apply(cluster(2, 1400), EarlierBundleTest::earlier);
 
         assertThat(plan.blockers()).isEmpty();
         assertThat(plan.findings()).singleElement().satisfies(finding -> {
@@ -87,7 +90,7 @@ class EarlierBundleTest {
 
     @Test
     void anInstallIsRefused() throws IOException {
-        assertRefused(apply(cluster(1, 1450), EARLIER));
+        assertRefused(apply(cluster(1, 1450), EarlierBundleTest::earlier));
     }
 
     @Test
@@ -95,7 +98,7 @@ class EarlierBundleTest {
         install();
 
         assertRefused(apply(
-                cluster(1, 1450).toBuilder().versions(new Versions("1.35.4")).build(), EARLIER));
+                cluster(1, 1450).toBuilder().versions(new Versions("1.35.4")).build(), EarlierBundleTest::earlier));
     }
 
     @Test

@@ -21,9 +21,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class BundledComponentsTest {
     private static final String OLD = "quay.io/calico/node:v3.0.0";
-    private static final UnaryOperator<String> EARLIER = image -> image.contains("/calico/") ? OLD : image;
 
     private final ObservedCluster cluster = new ObservedCluster().with("clusterNetwork: {cni: {canal: {}}}");
+
+    private static String earlier(String image) {
+        return image.contains("/calico/") ? OLD : image;
+    }
 
     @BeforeEach
     void runsCanal() {
@@ -67,11 +70,13 @@ class BundledComponentsTest {
     @ParameterizedTest
     @MethodSource("changes")
     void aComponentIsHeldUnlessItMustChange(Consumer<ObservedCluster> change) {
-        assertThat(bundle(EARLIER).held(Set.of(OLD)).reasons()).containsOnlyKeys("canal");
+        assertThat(bundle(BundledComponentsTest::earlier).held(Set.of(OLD)).reasons())
+                .containsOnlyKeys("canal");
 
         change.accept(cluster);
 
-        assertThat(bundle(EARLIER).held(Set.of(OLD)).reasons()).isEmpty();
+        assertThat(bundle(BundledComponentsTest::earlier).held(Set.of(OLD)).reasons())
+                .isEmpty();
     }
 
     @Test
@@ -79,16 +84,23 @@ class BundledComponentsTest {
         var updated = NeededImages.of(cluster.view().desired(), release -> Optional.empty())
                 .and(Stream.of(OLD));
 
-        assertThat(bundle(EARLIER).held(Set.copyOf(updated.names())).reasons()).isEmpty();
-        assertThat(bundle(EARLIER).held(Set.of("quay.io/calico/node:v3.1.0")).reasons())
+        assertThat(bundle(BundledComponentsTest::earlier)
+                        .held(Set.copyOf(updated.names()))
+                        .reasons())
                 .isEmpty();
-        assertThat(bundle(EARLIER).held(Set.of()).reasons()).isEmpty();
+        assertThat(bundle(BundledComponentsTest::earlier)
+                        .held(Set.of("quay.io/calico/node:v3.1.0"))
+                        .reasons())
+                .isEmpty();
+        assertThat(bundle(BundledComponentsTest::earlier).held(Set.of()).reasons())
+                .isEmpty();
     }
 
     @Test
     void aRestoreUpdatesAComponentOnlyIfTheBundleHasTheNewVersionInstead() {
         assertThat(bundle(UnaryOperator.identity()).otherThan(Set.of(OLD))).containsExactly("canal");
-        assertThat(bundle(EARLIER).otherThan(Set.of(OLD))).isEmpty();
+        assertThat(bundle(BundledComponentsTest::earlier).otherThan(Set.of(OLD)))
+                .isEmpty();
         assertThat(bundle(UnaryOperator.identity()).otherThan(Set.of("node:22")))
                 .isEmpty();
     }
